@@ -118,16 +118,16 @@ macro_rules! kinds {
 
             /// An object of the kind as JSON, with the fields that are read.
             pub fn json(&self, kind: Kind, namespace: &str, name: &str) -> Option<serde_json::Value> {
-                match kind { $(Kind::$variant => serde_json::to_value(self.$field.find(namespace, name)?).ok(),)* }
+                match kind { $(Kind::$variant => super::objects::from_json(self.$field.find(namespace, name)?).ok(),)* }
             }
 
-            /// Puts an object of the kind in the place of the one of its name, if there is one. It is
-            /// read from text: serde generates the code of each kind anew for each format.
+            /// Puts an object of the kind in the place of the one of its name, if there is one.
             ///
             /// # Errors
             /// A field of a wrong type.
             pub fn store(&mut self, kind: Kind, object: serde_json::Value) -> serde_json::Result<()> {
-                match kind { $(Kind::$variant => self.$field.store(serde_json::from_str(&object.to_string())?),)* }
+                match kind { $(Kind::$variant => self.$field.store(super::objects::from_json(&object)?),)* }
+                self.budgets.upgrade();
                 Ok(())
             }
 
@@ -158,6 +158,7 @@ macro_rules! kinds {
             /// Sorts every listing by namespace and name; of objects given twice the last stays.
             pub fn settle(&mut self) {
                 $(self.$field.settle();)*
+                self.budgets.upgrade();
             }
         }
     };

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Index, Range};
 use std::sync::Arc;
 
-use ahash::AHashMap;
+use foldhash::HashMap;
 use rpds::HashTrieMapSync;
 
 use super::objects::{Meta, Pod};
@@ -39,7 +39,7 @@ pub(super) struct Later {
     /// Which of the blocks of places are those of this cluster, numbered likewise.
     blocks: Vec<u32>,
     /// By node, the indexes of its pods, where other pods are on it than were read.
-    by_node: HashTrieMapSync<Shared<String>, Arc<Vec<u32>>, ahash::RandomState>,
+    by_node: HashTrieMapSync<Shared<String>, Arc<Vec<u32>>, foldhash::fast::RandomState>,
 }
 
 const BLOCK: usize = 64;
@@ -208,13 +208,13 @@ impl Listing<Pod> {
         }
         let by_node = self.read.by_node.get_or_init(|| {
             // Counted first: lists that grow side by side leave as much room unused as they take.
-            let mut counts: AHashMap<&Shared<String>, usize> = AHashMap::new();
+            let mut counts: HashMap<&Shared<String>, usize> = HashMap::default();
             for pod in self.read.items.iter().filter(|pod| pod.node().is_some()) {
                 *counts.entry(&pod.node_name).or_default() += 1;
             }
             let empty =
                 |(node, count): (&Shared<String>, usize)| (node.clone(), Vec::with_capacity(count));
-            let mut by_node: AHashMap<_, Vec<u32>> = counts.into_iter().map(empty).collect();
+            let mut by_node: HashMap<_, Vec<u32>> = counts.into_iter().map(empty).collect();
             for (index, pod) in (0..).zip(&self.read.items) {
                 if let Some(pods) = by_node.get_mut(&pod.node_name) {
                     pods.push(index);
@@ -276,7 +276,7 @@ impl Listing<Pod> {
 
     fn take_places(&mut self, others: BTreeMap<usize, Pod>) {
         // For each node that some leave or come to: whether some leave it, and those that come.
-        let mut nodes: AHashMap<Shared<String>, (bool, Vec<u32>)> = AHashMap::new();
+        let mut nodes: HashMap<Shared<String>, (bool, Vec<u32>)> = HashMap::default();
         for (place, pod) in &others {
             nodes.entry(self.at(*place).node_name.clone()).or_default().0 = true;
             nodes.entry(pod.node_name.clone()).or_default().1.extend(u32::try_from(*place));

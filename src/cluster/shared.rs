@@ -12,7 +12,7 @@ use std::ops::{Deref, DerefMut};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::LocalKey;
 
-use ahash::{AHashMap, AHashSet};
+use foldhash::{HashMap, HashSet};
 use serde::de::{DeserializeOwned, DeserializeSeed, Error as _, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::value::RawValue;
@@ -57,7 +57,7 @@ pub trait Pooled: Clone + Default + Eq + Hash + Send + Sync + 'static {
     fn shrink(&mut self) {}
 
     /// The values that are held.
-    fn values() -> &'static Mutex<AHashSet<Arc<Self>>>;
+    fn values() -> &'static Mutex<HashSet<Arc<Self>>>;
 
     /// The texts that this thread knows.
     fn texts() -> &'static LocalKey<RefCell<Texts<Self>>>;
@@ -66,7 +66,7 @@ pub trait Pooled: Clone + Default + Eq + Hash + Send + Sync + 'static {
 /// Values by what they were read from.
 pub struct Texts<T> {
     /// By how they were written, then by the text.
-    values: AHashMap<u64, AHashMap<Box<[u8]>, Shared<T>>>,
+    values: HashMap<u64, HashMap<Box<[u8]>, Shared<T>>>,
     held: usize,
     known: u32,
     new: u32,
@@ -80,7 +80,7 @@ impl<T> fmt::Debug for Texts<T> {
 
 impl<T> Default for Texts<T> {
     fn default() -> Self {
-        Self { values: AHashMap::new(), held: 0, known: 0, new: 0 }
+        Self { values: HashMap::default(), held: 0, known: 0, new: 0 }
     }
 }
 
@@ -98,8 +98,8 @@ macro_rules! pooled {
                 &ZERO
             }
 
-            fn values() -> &'static std::sync::Mutex<ahash::AHashSet<std::sync::Arc<Self>>> {
-                static VALUES: std::sync::LazyLock<std::sync::Mutex<ahash::AHashSet<std::sync::Arc<$name>>>> =
+            fn values() -> &'static std::sync::Mutex<foldhash::HashSet<std::sync::Arc<Self>>> {
+                static VALUES: std::sync::LazyLock<std::sync::Mutex<foldhash::HashSet<std::sync::Arc<$name>>>> =
                     std::sync::LazyLock::new(Default::default);
                 &VALUES
             }

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
+use std::hash::BuildHasher;
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
 
-use ahash::AHashMap;
+use foldhash::HashMap;
 use jiff::Timestamp;
 use serde::Serialize;
 
@@ -180,9 +181,9 @@ pub(super) struct Read<T> {
     pub(super) items: Vec<T>,
     coverage: BTreeMap<Scope, Result<(), NotRead>>,
     /// Of pods: the indexes of those that are bound, by node; made when it is first asked for.
-    pub(super) by_node: OnceLock<AHashMap<Shared<String>, Vec<u32>>>,
+    pub(super) by_node: OnceLock<HashMap<Shared<String>, Vec<u32>>>,
     /// The indexes by a hash of namespace and name; made when it is first asked for.
-    by_key: OnceLock<AHashMap<u64, u32>>,
+    by_key: OnceLock<HashMap<u64, u32>>,
 }
 
 impl<T> Read<T> {
@@ -274,12 +275,14 @@ impl<T: Object> Listing<T> {
         if !namespaced {
             items.iter_mut().for_each(|item| item.meta_mut().namespace.clear());
         }
-        // As lists of a server are. To sort takes room for half of the objects.
+        // As lists of a server are.
         if items.is_sorted_by(|a, b| key(a) < key(b)) {
             return;
         }
-        items.reverse();
-        items.sort_by(|a, b| key(a).cmp(&key(b)));
+        let swaps = sorting_swaps(&|place| key(&items[place]), items.len());
+        for (place, other) in swaps.into_iter().enumerate() {
+            items.swap(place, other);
+        }
         items.dedup_by(|a, b| key(a) == key(b));
     }
 
@@ -430,8 +433,22 @@ impl Listing<PodDisruptionBudget> {
     }
 }
 
+/// For each place in turn, the place to swap it with, so that a list is sorted by its keys. Of equal
+/// keys the last comes first. It is not generic, so that one sort is compiled for all kinds.
+fn sorting_swaps<'k>(key: &dyn Fn(usize) -> (&'k str, &'k str), count: usize) -> Vec<usize> {
+    let mut order: Vec<usize> = (0..count).rev().collect();
+    order.sort_by_key(|place| key(*place));
+    for place in 0..count {
+        // An earlier swap has moved it on.
+        while order[place] < place {
+            order[place] = order[order[place]];
+        }
+    }
+    order
+}
+
 fn hashed(key: (&str, &str)) -> u64 {
-    ahash::RandomState::with_seeds(0, 0, 0, 0).hash_one(key)
+    foldhash::quality::FixedState::default().hash_one(key)
 }
 
 /// By which objects are in order: namespace and name.

@@ -1,8 +1,8 @@
 //! Objects found by their labels, where going through all of them for each selector would take too
 //! long.
 
-use ahash::AHashMap;
 use compact_str::CompactString;
+use foldhash::HashMap;
 
 use crate::cluster::objects::{LabelSelector, StringMap};
 use crate::cluster::shared::Shared;
@@ -14,14 +14,14 @@ pub struct ByLabel {
     /// The labels that there are, each with the places of the objects that have them.
     kinds: Vec<(StringMap, Vec<usize>)>,
     /// By a single label, the kinds that have it.
-    with: AHashMap<(Shared<String>, CompactString), Vec<usize>>,
+    with: HashMap<(Shared<String>, CompactString), Vec<usize>>,
 }
 
 impl ByLabel {
     /// Looks at the labels of each object once.
     pub fn new<'l>(all: impl Iterator<Item = &'l StringMap>) -> Self {
         let mut known = Self::default();
-        let mut kinds: AHashMap<&StringMap, usize> = AHashMap::new();
+        let mut kinds: HashMap<&StringMap, usize> = HashMap::default();
         for (place, labels) in all.enumerate() {
             let kind = *kinds.entry(labels).or_insert_with(|| {
                 for (key, value) in labels {

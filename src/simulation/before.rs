@@ -4,7 +4,7 @@ use std::cell::{OnceCell, RefCell, RefMut};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use ahash::AHashMap;
+use foldhash::HashMap;
 
 use crate::cluster::objects::{
     ContainerPort, Lease, Pod, PodDisruptionBudget, Service, ServicePort,
@@ -26,7 +26,7 @@ pub struct Before<'a> {
     /// Who is on which node.
     pub placement: Placement<'a>,
     /// By namespace.
-    members: Rc<RefCell<AHashMap<String, Members>>>,
+    members: Rc<RefCell<HashMap<String, Members>>>,
     /// Where the control plane runs: no drain moves any of it.
     pub control_plane: Rc<Result<ControlPlane<'a>, NotRead>>,
     leases: Rc<OnceCell<ByHolder>>,
@@ -64,9 +64,9 @@ pub struct Member {
 /// a look at every pod there.
 #[derive(Clone, Debug, Default)]
 struct Members {
-    workloads: OnceCell<AHashMap<WorkloadKey, Rc<Vec<Made>>>>,
-    budgets: AHashMap<*const PodDisruptionBudget, (Pods, bool)>,
-    routes: AHashMap<(*const Service, *const ServicePort), Pods>,
+    workloads: OnceCell<HashMap<WorkloadKey, Rc<Vec<Made>>>>,
+    budgets: HashMap<*const PodDisruptionBudget, (Pods, bool)>,
+    routes: HashMap<(*const Service, *const ServicePort), Pods>,
 }
 
 impl Member {
@@ -136,8 +136,8 @@ impl<'a> Before<'a> {
         workloads.get(key).cloned().unwrap_or_default()
     }
 
-    fn workloads(&self, namespace: &str) -> AHashMap<WorkloadKey, Rc<Vec<Made>>> {
-        let mut workloads: AHashMap<WorkloadKey, Vec<Made>> = AHashMap::new();
+    fn workloads(&self, namespace: &str) -> HashMap<WorkloadKey, Rc<Vec<Made>>> {
+        let mut workloads: HashMap<WorkloadKey, Vec<Made>> = HashMap::default();
         let pods = self.in_namespace(namespace).map(|index| (index, self.pod(index)));
         let mut owned = pods
             .filter_map(|(index, pod)| Some((index, pod, pod.metadata.controller()?)))

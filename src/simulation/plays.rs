@@ -9,7 +9,7 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use ahash::AHashSet;
+use foldhash::HashSet;
 
 use crate::findings::gap::Gap;
 use crate::kubernetes::scheduling::load::Load;
@@ -252,7 +252,7 @@ impl<'a, 'b> Plays<'a, 'b> {
     /// Plays by chance, until they tell nothing new; and some in which all chance is against one
     /// controller.
     fn drawn(&self) -> Vec<State<'a>> {
-        let mut told = AHashSet::new();
+        let mut told = HashSet::default();
         let mut news = 0;
         let mut final_states = Vec::new();
         let (least, most) = (self.fewer(*DRAWN.start()), self.fewer(*DRAWN.end()));

@@ -9,7 +9,6 @@ slim! {
     /// A disruption budget.
     struct PodDisruptionBudget {
         /// Group and version that it was written in, until [`PodDisruptionBudget::upgrade`].
-        #[serde(skip_serializing)]
         api_version: String,
         /// Metadata.
         metadata: Meta,

@@ -67,8 +67,7 @@ slim! {
     /// Limits for one type of object.
     struct LimitRangeItem {
         /// `Container`, `Pod` or `PersistentVolumeClaim`.
-        #[serde(rename = "type")]
-        kind: String,
+        kind as "type": String,
         /// Upper bounds.
         max: ResourceList,
         /// Lower bounds.

@@ -78,3 +78,14 @@ pooled!(
 
 /// Labels, annotations, node selectors: names to values.
 pub type StringMap = TextMap<CompactString>;
+
+/// An object, or a part of one, from a value of its shape. It goes by way of text, because serde
+/// generates the code of each type anew for each format.
+///
+/// # Errors
+/// A field of a wrong type.
+pub fn from_json<T: serde::de::DeserializeOwned>(
+    value: &impl serde::Serialize,
+) -> serde_json::Result<T> {
+    serde_json::from_str(&serde_json::to_string(value)?)
+}

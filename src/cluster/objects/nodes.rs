@@ -84,15 +84,13 @@ slim! {
         /// Name and version of its operating system.
         os_image: Shared<String>,
         /// Changes with each start of the machine.
-        #[serde(rename = "bootID")]
-        boot_id: String,
+        boot_id as "bootID": String,
     }
 
     /// An address of a node.
     struct NodeAddress {
         /// `InternalIP`, `Hostname` and so on.
-        #[serde(rename = "type")]
-        kind: String,
+        kind as "type": String,
         /// The address.
         address: String,
     }

@@ -17,11 +17,9 @@ slim! {
         /// Whether it lives in the node's network namespace.
         host_network: bool,
         /// Whether it sees the node's processes.
-        #[serde(rename = "hostPID")]
-        host_pid: bool,
+        host_pid as "hostPID": bool,
         /// Whether it shares the node's interprocess communication.
-        #[serde(rename = "hostIPC")]
-        host_ipc: bool,
+        host_ipc as "hostIPC": bool,
         /// What all its containers may do.
         security_context: Shared<SecurityContext>,
         /// Labels its node must have.
@@ -168,8 +166,7 @@ slim! {
         /// Port on the node; 0 means none, and equals `container_port` with `hostNetwork`.
         host_port: i64,
         /// Address on the node; empty means all.
-        #[serde(rename = "hostIP")]
-        host_ip: String,
+        host_ip as "hostIP": String,
         /// `TCP` (also when empty), `UDP` or `SCTP`.
         protocol: String,
     }
@@ -231,8 +228,7 @@ slim! {
     /// A seccomp or `AppArmor` profile.
     struct SecurityProfile {
         /// `RuntimeDefault`, `Localhost` or `Unconfined`.
-        #[serde(rename = "type")]
-        kind: String,
+        kind as "type": String,
     }
 
     /// An `SELinux` label.
@@ -242,8 +238,7 @@ slim! {
         /// Role.
         role: String,
         /// Type.
-        #[serde(rename = "type")]
-        kind: String,
+        kind as "type": String,
     }
 
     /// A kernel parameter.

@@ -33,8 +33,7 @@ slim! {
         /// Node the preemptor waits for.
         nominated_node_name: Shared<String>,
         /// Address of the pod.
-        #[serde(rename = "podIP")]
-        pod_ip: CompactString,
+        pod_ip as "podIP": CompactString,
         /// When the kubelet took it up.
         start_time: Time,
         /// Pod-level requests and limits that the runtime applies, while they may differ from the
@@ -76,8 +75,7 @@ slim! {
     /// A status condition.
     struct Condition {
         /// Type.
-        #[serde(rename = "type")]
-        kind: Shared<String>,
+        kind as "type": Shared<String>,
         /// `True`, `False` or `Unknown`.
         status: Shared<String>,
         /// Machine-readable reason.

@@ -17,11 +17,9 @@ slim! {
         /// Name outside of the cluster; of an `ExternalName` alone.
         external_name: String,
         /// `ClusterIP` (also when empty), `ExternalName` and so on.
-        #[serde(rename = "type")]
-        kind: String,
+        kind as "type": String,
         /// `None` makes it headless.
-        #[serde(rename = "clusterIP")]
-        cluster_ip: String,
+        cluster_ip as "clusterIP": String,
         /// Pods behind it; empty means that somebody else writes its endpoints.
         selector: StringMap,
         /// Ports.

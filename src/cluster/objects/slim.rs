@@ -1,7 +1,10 @@
 //! How slim records are declared, read and written.
 
-use serde::de::Visitor;
-use serde::{Deserialize, Deserializer};
+use std::fmt;
+
+use serde::de::{self, DeserializeSeed, IgnoredAny, MapAccess, Visitor};
+use serde::ser::SerializeMap;
+use serde::{Deserialize, Deserializer, Serialize};
 
 /// Reads `null` as the zero value, as the API server does.
 pub fn nullable<'de, D: Deserializer<'de>, T: Deserialize<'de> + Default>(
@@ -50,20 +53,164 @@ macro_rules! map_only {
     )*};
 }
 
-/// Declares slim object types: each field defaults, and accepts `null`.
-macro_rules! slim {
-    ($($(#[$meta:meta])* struct $name:ident { $($(#[$fmeta:meta])* $field:ident : $ty:ty,)* })*) => {$(
-        $crate::cluster::objects::slim::map_only!($name);
+/// A record that `slim!` declares.
+pub trait Slim {
+    /// The name of its type.
+    const NAME: &str;
+    /// The keys of its fields, at most 64.
+    const KEYS: &[&str];
 
-        $(#[$meta])*
-        #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, serde::Deserialize, serde::Serialize)]
-        #[serde(rename_all = "camelCase", default, remote = "Self")]
-        pub struct $name { $(
-            $(#[$fmeta])*
-            #[serde(deserialize_with = "crate::cluster::objects::slim::nullable", skip_serializing_if = "crate::cluster::objects::slim::is_zero")]
-            pub $field: $ty,
-        )* }
-    )*};
+    /// Reads the next value of a map into the field with this place among the keys.
+    fn read<'de, A: MapAccess<'de>>(&mut self, place: usize, map: &mut A) -> Result<(), A::Error>;
 }
 
+/// Fills in a record from a map.
+pub struct Fill<T>(pub T);
+
+impl<'de, T: Slim> Visitor<'de> for Fill<T> {
+    type Value = T;
+
+    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "struct {}", T::NAME)
+    }
+
+    fn visit_map<A: MapAccess<'de>>(mut self, mut map: A) -> Result<T, A::Error> {
+        let mut seen = 0;
+        while let Some(place) = next_field(&mut map, T::KEYS, &mut seen)? {
+            self.0.read(place, &mut map)?;
+        }
+        Ok(self.0)
+    }
+}
+
+/// The place of the next key that is among `keys`; the values of others are skipped.
+fn next_field<'de, A: MapAccess<'de>>(
+    map: &mut A,
+    keys: &'static [&str],
+    seen: &mut u64,
+) -> Result<Option<usize>, A::Error> {
+    while let Some(known) = map.next_key_seed(PlaceAmong(keys))? {
+        let Some(place) = known else {
+            map.next_value::<IgnoredAny>()?;
+            continue;
+        };
+        if *seen & 1 << place != 0 {
+            return Err(de::Error::duplicate_field(keys[place]));
+        }
+        *seen |= 1 << place;
+        return Ok(Some(place));
+    }
+    Ok(None)
+}
+
+struct PlaceAmong(&'static [&'static str]);
+
+impl<'de> DeserializeSeed<'de> for PlaceAmong {
+    type Value = Option<usize>;
+
+    fn deserialize<D: Deserializer<'de>>(self, key: D) -> Result<Self::Value, D::Error> {
+        key.deserialize_identifier(self)
+    }
+}
+
+impl Visitor<'_> for PlaceAmong {
+    type Value = Option<usize>;
+
+    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("field identifier")
+    }
+
+    fn visit_str<E>(self, key: &str) -> Result<Self::Value, E> {
+        Ok(self.0.iter().position(|known| *known == key))
+    }
+}
+
+/// Reads a value into a field; `null` leaves it as it is.
+pub fn read<'de, A: MapAccess<'de>, T: Deserialize<'de>>(
+    map: &mut A,
+    field: &mut T,
+) -> Result<(), A::Error> {
+    if let Some(value) = map.next_value()? {
+        *field = value;
+    }
+    Ok(())
+}
+
+/// Writes a field, unless it has the zero value.
+pub fn write<M: SerializeMap, T: Serialize + Default + PartialEq>(
+    map: &mut M,
+    key: &str,
+    field: &T,
+) -> Result<(), M::Error> {
+    if is_zero(field) { Ok(()) } else { map.serialize_entry(key, field) }
+}
+
+/// A field's name as the API spells it, made by the compiler.
+pub struct CamelCase([u8; 64], usize);
+
+impl CamelCase {
+    pub const fn of(name: &str) -> Self {
+        let (mut rest, mut bytes, mut length) = (name.as_bytes(), [0; 64], 0);
+        loop {
+            (bytes[length], rest) = match rest {
+                [b'_', letter, rest @ ..] => (letter.to_ascii_uppercase(), rest),
+                [letter, rest @ ..] => (*letter, rest),
+                [] => return Self(bytes, length),
+            };
+            length += 1;
+        }
+    }
+
+    pub const fn as_str(&self) -> &str {
+        match str::from_utf8(self.0.split_at(self.1).0) {
+            Ok(key) => key,
+            Err(_) => "",
+        }
+    }
+}
+
+/// Declares slim object types: each field defaults, and accepts `null`. Its key is its name in
+/// camel case, unless `as "key"` says another.
+///
+/// serde's derive needs two types for each field that accepts `null`, and instantiates them for
+/// each format, which makes the build slow.
+macro_rules! slim {
+    ($($(#[$meta:meta])* struct $name:ident { $($(#[$doc:meta])* $field:ident $(as $key:literal)? : $ty:ty,)* })*) => {$(
+        $(#[$meta])*
+        #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+        pub struct $name { $($(#[$doc])* pub $field: $ty,)* }
+
+        #[allow(non_camel_case_types, unused, reason = "named like the fields, which some lack")]
+        const _: () = {
+            use $crate::cluster::objects::slim::{self, CamelCase, Slim};
+
+            enum Field { $($field,)* }
+            const FIELDS: &[Field] = &[$(Field::$field,)*];
+            assert!(FIELDS.len() <= 64);
+
+            impl Slim for $name {
+                const NAME: &str = stringify!($name);
+                const KEYS: &[&str] = &[$(CamelCase::of([$($key,)? stringify!($field)][0]).as_str(),)*];
+
+                fn read<'de, A: serde::de::MapAccess<'de>>(&mut self, place: usize, map: &mut A) -> Result<(), A::Error> {
+                    match FIELDS[place] { $(Field::$field => slim::read(map, &mut self.$field),)* }
+                }
+            }
+
+            impl<'de> serde::Deserialize<'de> for $name {
+                fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+                    deserializer.deserialize_map(slim::Fill(Self::default()))
+                }
+            }
+
+            impl serde::Serialize for $name {
+                fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                    let mut map = serializer.serialize_map(None)?;
+                    $(slim::write(&mut map, Self::KEYS[Field::$field as usize], &self.$field)?;)*
+                    serde::ser::SerializeMap::end(map)
+                }
+            }
+        };
+    )*};
+}
 pub(crate) use {map_only, slim};

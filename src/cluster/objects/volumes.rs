@@ -71,15 +71,13 @@ slim! {
     /// A disk named by its identifier.
     struct DiskById {
         /// Identifier.
-        #[serde(rename = "volumeID")]
-        volume_id: String,
+        volume_id as "volumeID": String,
     }
 
     /// A disk of Microsoft's cloud, named by a pod.
     struct AzureDisk {
         /// Address of the disk.
-        #[serde(rename = "diskURI")]
-        disk_uri: String,
+        disk_uri as "diskURI": String,
     }
 
     /// A Rados block device.

@@ -50,8 +50,7 @@ slim! {
     /// How a rollout goes.
     struct DeploymentStrategy {
         /// `RollingUpdate` (also when empty) or `Recreate`.
-        #[serde(rename = "type")]
-        kind: String,
+        kind as "type": String,
         /// How many pods may be too many or missing meanwhile.
         rolling_update: RollingUpdate,
     }
@@ -229,8 +228,7 @@ slim! {
     /// A condition of a pod that a rule looks for.
     struct PodConditionPattern {
         /// Type, such as `DisruptionTarget`.
-        #[serde(rename = "type")]
-        kind: String,
+        kind as "type": String,
         /// Status; empty means `True`.
         status: String,
     }
@@ -270,8 +268,7 @@ slim! {
     /// What an autoscaler scales by.
     struct Metric {
         /// `Resource`, `ContainerResource`, `Pods`, `Object` or `External`.
-        #[serde(rename = "type")]
-        kind: String,
+        kind as "type": String,
         /// Of the type `Resource`.
         resource: MetricSource,
         /// Of the type `ContainerResource`.

@@ -4,7 +4,7 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-use ahash::AHashMap;
+use foldhash::HashMap;
 
 use crate::cluster::objects::{
     LabelSelector, PodAffinityTerm, PodSpec, SelectorOperator, StringMap,
@@ -221,11 +221,11 @@ type Label<'a> = (&'a str, &'a str);
 /// Pods with required anti-affinity, as their node and their place on it, by a label that all have
 /// whom a term means; by `None` where the term names no label.
 #[derive(Clone, Debug)]
-pub(super) struct AntiAffinityIndex<'a>(AHashMap<Option<Label<'a>>, BTreeSet<(usize, usize)>>);
+pub(super) struct AntiAffinityIndex<'a>(HashMap<Option<Label<'a>>, BTreeSet<(usize, usize)>>);
 
 impl<'a> AntiAffinityIndex<'a> {
     pub(super) fn new(nodes: &[NodeState<'a>]) -> Self {
-        let mut known = Self(AHashMap::new());
+        let mut known = Self(HashMap::default());
         for (node, state) in nodes.iter().enumerate() {
             for (label, place) in Self::on(state) {
                 known.0.entry(label).or_default().insert((node, place));

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use ahash::AHashMap;
+use foldhash::HashMap;
 
 use super::resources_fit::{self, Amounts};
 use super::{Incoming, NodeSet, NodeState, Placement};
@@ -43,7 +43,7 @@ impl<'a> Load<'a> {
 
 /// For each resource, `None` being places for pods: what is left of it on each node, the least
 /// first.
-pub(super) type Scarcest = AHashMap<Option<String>, Rc<BTreeSet<(Option<i128>, usize)>>>;
+pub(super) type Scarcest = HashMap<Option<String>, Rc<BTreeSet<(Option<i128>, usize)>>>;
 
 impl NodeState<'_> {
     /// What is left of a resource, or of places for pods; `None` where that cannot be told.

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use ahash::AHashMap;
+use foldhash::HashMap;
 
 use crate::cluster::objects::{
     Condition, ContainerStatus, Node, Pod, PodSpec, PodStatus, ResourceList, StringMap,
@@ -83,8 +83,8 @@ pub(super) type Ground = (*const PodSpec, [*const Vec<ContainerStatus>; 2], *con
 /// What pods take that ask for the same, computed once.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Known<'a> {
-    pub(super) claims: AHashMap<Ground, Rc<Claims<'a>>>,
-    pub(super) allocatable: AHashMap<*const ResourceList, Rc<Amounts<'a>>>,
+    pub(super) claims: HashMap<Ground, Rc<Claims<'a>>>,
+    pub(super) allocatable: HashMap<*const ResourceList, Rc<Amounts<'a>>>,
 }
 
 impl<'a> Known<'a> {

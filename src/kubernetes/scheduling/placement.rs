@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::LazyLock;
 
-use ahash::{AHashMap, AHashSet};
+use foldhash::{HashMap, HashSet};
 
 use crate::cluster::objects::{Condition, LabelSelector, Node, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
@@ -26,18 +26,18 @@ use super::{Decisions, KEPT, NodeSet, Requests, scores};
 pub(super) struct First<'a> {
     pub(super) nodes: Vec<NodeState<'a>>,
     /// The indexes of the nodes.
-    pub(super) by_name: AHashMap<&'a str, usize>,
+    pub(super) by_name: HashMap<&'a str, usize>,
     /// By which those are told that were cloned from it.
     pub(super) origin: Rc<()>,
     pub(super) anti_affinity: AntiAffinityIndex<'a>,
     /// By the key of a label, the nodes with each value.
-    pub(super) domains: RefCell<AHashMap<String, Rc<AHashMap<String, NodeSet>>>>,
+    pub(super) domains: RefCell<HashMap<String, Rc<HashMap<String, NodeSet>>>>,
     /// The same the other way round.
-    pub(super) numbered: RefCell<AHashMap<String, Rc<scores::Domains>>>,
+    pub(super) numbered: RefCell<HashMap<String, Rc<scores::Domains>>>,
     /// Nodes whose kubelet answers.
     pub(super) ready: NodeSet,
     /// The names of the others.
-    silent: AHashSet<&'a str>,
+    silent: HashSet<&'a str>,
     /// Nodes that are cordoned by their objects.
     pub(super) cordoned: NodeSet,
     /// Nodes with a taint that takes pods away.
@@ -47,7 +47,7 @@ pub(super) struct First<'a> {
     /// Nodes with a taint that some pods would rather not have.
     pub(super) unwanted: NodeSet,
     /// By name of a CSI driver, the nodes on which it is registered.
-    pub(super) drivers: OnceCell<AHashMap<String, NodeSet>>,
+    pub(super) drivers: OnceCell<HashMap<String, NodeSet>>,
     pub(super) decisions: RefCell<KnownDecisions>,
     /// For each time they have changed, those that did.
     pub(super) renewed: Vec<NodeSet>,
@@ -55,7 +55,7 @@ pub(super) struct First<'a> {
     pub(super) nodes_by_free_capacity: RefCell<Scarcest>,
     /// Whether the pods that were read are on them.
     pub(super) occupied: bool,
-    pub(super) read: RefCell<AHashMap<String, ReadPods>>,
+    pub(super) read: RefCell<HashMap<String, ReadPods>>,
     /// By what a pod requests, what it gets on each node for the room there; and how many times the
     /// nodes had changed by then.
     rooms: RefCell<KnownRooms>,
@@ -65,9 +65,9 @@ pub(super) struct First<'a> {
 
 /// What the nodes say of pods, by what is read of these; and how many times the nodes had changed
 /// by then.
-type KnownDecisions = AHashMap<(NodeChoice, Requests), (usize, Rc<Decisions>)>;
+type KnownDecisions = HashMap<(NodeChoice, Requests), (usize, Rc<Decisions>)>;
 
-type KnownRooms = AHashMap<[i64; 2], (usize, Rc<Vec<i16>>)>;
+type KnownRooms = HashMap<[i64; 2], (usize, Rc<Vec<i16>>)>;
 
 /// The pods that were read of a namespace.
 #[derive(Clone, Debug)]
@@ -145,7 +145,7 @@ pub struct Placement<'a> {
     /// common are the same.
     pub(super) version: usize,
     /// By namespace, the changed nodes that have, or had, a newer pod of it.
-    newer_in: AHashMap<&'a str, NodeSet>,
+    newer_in: HashMap<&'a str, NodeSet>,
     /// Changed nodes with a newer pod that has required anti-affinity.
     with_anti_affinity: NodeSet,
     /// Whether the scheduler may know tolerations that compare numbers.
@@ -229,7 +229,7 @@ impl<'a> Placement<'a> {
             changed: BTreeMap::new(),
             differing: NodeSet::default(),
             version: 0,
-            newer_in: AHashMap::new(),
+            newer_in: HashMap::default(),
             with_anti_affinity: NodeSet::default(),
             comparisons: release.has(TOLERATIONS_COMPARE),
             release,
@@ -296,7 +296,7 @@ impl<'a> Placement<'a> {
     /// Nodes on which a CSI driver is registered.
     pub fn with_driver(&self, driver: &str) -> NodeSet {
         let drivers = self.first.drivers.get_or_init(|| {
-            let mut drivers: AHashMap<String, NodeSet> = AHashMap::new();
+            let mut drivers: HashMap<String, NodeSet> = HashMap::default();
             for node in self.snapshot.csi_nodes.seen() {
                 let Some(index) = self.index(&node.metadata.name) else { continue };
                 for driver in &node.spec.drivers {
@@ -309,10 +309,10 @@ impl<'a> Placement<'a> {
     }
 
     /// The nodes by the value of a label; those without it are left out.
-    pub fn domains(&self, key: &str) -> Rc<AHashMap<String, NodeSet>> {
+    pub fn domains(&self, key: &str) -> Rc<HashMap<String, NodeSet>> {
         let mut known = self.first.domains.borrow_mut();
         let domains = known.entry(key.to_owned()).or_insert_with(|| {
-            let mut domains: AHashMap<String, NodeSet> = AHashMap::new();
+            let mut domains: HashMap<String, NodeSet> = HashMap::default();
             for (index, node) in self.first.nodes.iter().enumerate() {
                 if let Some(value) = node.node.metadata.labels.text(key) {
                     domains.entry(value.to_owned()).or_default().insert(index);

@@ -6,7 +6,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use ahash::AHashMap;
+use foldhash::HashMap;
 
 use crate::cluster::objects::{
     LabelSelector, NodeSelector, PodSpec, SelectorOperator, StringMap, TopologySpreadConstraint,
@@ -52,11 +52,11 @@ pub fn broken_spreads(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec
 #[derive(Clone, Debug, Default)]
 pub(super) struct Eligibility {
     /// Nodes that have a label.
-    labelled: AHashMap<String, NodeSet>,
+    labelled: HashMap<String, NodeSet>,
     /// Nodes that a pod with such a node selector and such a required affinity may go to.
-    suiting: AHashMap<(Shared<StringMap>, Option<NodeSelector>), NodeSet>,
+    suiting: HashMap<(Shared<StringMap>, Option<NodeSelector>), NodeSet>,
     /// How many values of a label these nodes have.
-    domains: AHashMap<(String, NodeSet), usize>,
+    domains: HashMap<(String, NodeSet), usize>,
 }
 
 /// Sets of nodes of which the domains are counted.

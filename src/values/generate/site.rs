@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::cluster::objects;
 use crate::cluster::objects::{Node, PodSpec, Taint};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::gpustack::components::{ComponentId, NAME};
@@ -113,8 +114,7 @@ fn tolerating<'a>(
     nodes: &[&'a Node],
     dedicated: Option<&Taint>,
 ) -> Vec<&'a Node> {
-    let tolerations =
-        serde_json::to_value(tolerations_value(dedicated)).and_then(serde_json::from_value);
+    let tolerations = objects::from_json(&tolerations_value(dedicated));
     let spec = PodSpec { tolerations: tolerations.unwrap_or_default(), ..PodSpec::default() };
     let choice = NodeChoice::of(&spec);
     let suits = |node: &&&Node| scheduling::suits(snapshot, node, &choice) == Decision::Fits;

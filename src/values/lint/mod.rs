@@ -309,7 +309,7 @@ impl<'a> Chart<'a> {
             .affinity_key
             .and_then(written)
             .and_then(|affinity| affinity.find(&["nodeAffinity"]));
-        serde_json::from_value(serde_json::json!({
+        objects::from_json(&serde_json::json!({
             "nodeSelector": selector.map(Node::json).unwrap_or_else(|| serde_json::json!({})),
             "tolerations": if tolerations.is_null() { serde_json::json!([]) } else { tolerations },
             "affinity": {"nodeAffinity": affinity.map(Node::json)},

@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use crate::cluster::objects;
 use crate::cluster::objects::{LabelSelector, StringMap};
 use crate::findings::codes::Code;
 use crate::gpustack::components::{COMPONENT, ComponentId, INSTANCE, NAME, PART_OF};
@@ -295,10 +296,9 @@ fn strangers(chart: &Chart<'_>, id: ComponentId, selector: &Entry) -> Option<(Pl
 }
 
 fn selected(selector: &serde_json::Value, labels: Option<(String, String)>) -> bool {
-    let selector: Result<LabelSelector, _> = serde_json::from_value(selector.clone());
+    let selector: Result<LabelSelector, _> = objects::from_json(selector);
     let labels: HashMap<String, String> = labels.into_iter().collect();
-    let labels: Result<StringMap, _> =
-        serde_json::to_value(labels).and_then(serde_json::from_value);
+    let labels: Result<StringMap, _> = objects::from_json(&labels);
     // What cannot be understood is told elsewhere.
     match (selector, labels) {
         (Ok(selector), Ok(labels)) => selectors::matches(&selector, &labels),
