@@ -4,6 +4,7 @@
 pub mod answers;
 pub mod connect;
 pub mod files;
+pub mod ids;
 pub mod kinds;
 pub mod kubeadm;
 pub mod live;

@@ -6,6 +6,7 @@ use jiff::Timestamp;
 use super::scheduling::{self, Decision, Incoming, Occupant, Placement};
 use super::selectors;
 use super::versions::PREEMPTION_HEEDS_EMPTY;
+use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{PodDisruptionBudget, PodSpec};
 
 /// A budget, and how many disruptions it allows now.
@@ -15,7 +16,7 @@ pub type Guard<'a> = (&'a PodDisruptionBudget, i64);
 #[derive(Clone, Debug)]
 pub struct Way<'a> {
     /// Index of the node.
-    pub node: usize,
+    pub node: NodeId,
     /// Who goes, most important first; never empty.
     pub victims: Vec<Occupant<'a>>,
     /// How many of them a budget would rather keep.
@@ -57,8 +58,8 @@ pub fn preemption_candidates(
     placement: &Placement<'_>,
     decisions: &[Decision],
     priority: i64,
-) -> Vec<usize> {
-    (0..decisions.len())
+) -> Vec<NodeId> {
+    NodeId::all(decisions.len())
         .filter(
             |node| matches!(&decisions[*node], Decision::Refused(refusal) if refusal.resolvable),
         )
@@ -78,7 +79,7 @@ pub fn victims<'a>(
     placement: &Placement<'a>,
     pod: &Incoming<'a>,
     rules: &Rules<'_, 'a>,
-    node: usize,
+    node: NodeId,
     reversed: bool,
 ) -> Option<Way<'a>> {
     let mut without = placement.clone();
@@ -338,16 +339,16 @@ mod tests {
                     pods: 10}}}}}}"
             )
         };
-        assert_eq!(preemption_candidates(&with("{}", 4)), [0]);
-        assert_eq!(preemption_candidates(&with("{}", 2)), [0; 0]);
-        assert_eq!(preemption_candidates(&with("{unschedulable: true}", 4)), [0; 0]);
+        assert_eq!(preemption_candidates(&with("{}", 4)), [NodeId::from(0)]);
+        assert_eq!(preemption_candidates(&with("{}", 2)), []);
+        assert_eq!(preemption_candidates(&with("{unschedulable: true}", 4)), []);
         // Whatever words a taint is made of.
         assert_eq!(
             preemption_candidates(&with(
                 "{taints: [{key: team, value: reports, effect: NoSchedule}]}",
                 4
             )),
-            [0; 0]
+            []
         );
         let never: PodSpec = serde_yaml::from_str("{preemptionPolicy: Never}").unwrap();
         assert!(!may_preempt(&never) && may_preempt(&PodSpec::default()));

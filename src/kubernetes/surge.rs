@@ -5,6 +5,7 @@
 //! DaemonSet's pod, a static pod, a tenant's. Where the old ones keep the new one from every node
 //! and none of them may go first, the rollout never gets on.
 
+use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{DaemonSet, Deployment, IntOrPercent, Pod, PodSpec};
 use crate::cluster::snapshot::Snapshot;
 use compact_str::CompactString;
@@ -279,7 +280,7 @@ enum Step {
     /// It stays Pending, and not for a port.
     Nowhere,
     /// All nodes that it may go to have its ports free; this is one of them.
-    Goes(usize),
+    Goes(NodeId),
 }
 
 fn next(
@@ -290,11 +291,11 @@ fn next(
     is_sibling: &dyn Fn(&str) -> bool,
 ) -> Step {
     let decisions = scheduling::decide(placement, pod);
-    let fits = |decisions: &[Decision]| -> Vec<usize> {
-        (0..decisions.len()).filter(|node| decisions[*node] == Decision::Fits).collect()
+    let fits = |decisions: &[Decision]| -> Vec<NodeId> {
+        NodeId::all(decisions.len()).filter(|node| decisions[*node] == Decision::Fits).collect()
     };
     let open = fits(&decisions);
-    let taken = |nodes: &[usize]| -> Vec<Taken> {
+    let taken = |nodes: &[NodeId]| -> Vec<Taken> {
         let mut taken: Vec<Taken> = nodes
             .iter()
             .flat_map(|node| taken_on(placement, *node, pod.namespace, ports, is_sibling))
@@ -328,7 +329,7 @@ fn next(
 
 fn taken_on(
     placement: &Placement<'_>,
-    node: usize,
+    node: NodeId,
     namespace: &str,
     ports: &[BoundPort],
     is_sibling: &dyn Fn(&str) -> bool,

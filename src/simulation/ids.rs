@@ -4,25 +4,7 @@
 use std::marker::PhantomData;
 use std::ops::{Deref, DerefMut, Index, IndexMut};
 
-macro_rules! ids {
-    ($($(#[$doc:meta])* $name:ident)*) => {$(
-        $(#[$doc])*
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub struct $name(usize);
-
-        impl From<usize> for $name {
-            fn from(place: usize) -> Self {
-                Self(place)
-            }
-        }
-
-        impl From<$name> for usize {
-            fn from(id: $name) -> Self {
-                id.0
-            }
-        }
-    )*};
-}
+use crate::cluster::ids::ids;
 
 ids! {
     /// The place of a workload in [`Model::workloads`](super::model::Model::workloads).

@@ -5,6 +5,7 @@
 //! replacement needs. Where they go is not played: a replacement that they can keep from every node
 //! is undecided.
 
+use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Pod, PodSpec};
 use crate::cluster::pods::Pods;
 use crate::kubernetes::scheduling::load::Load;
@@ -26,7 +27,7 @@ pub struct PendingRival<'a> {
     /// What they request in sum.
     pub(super) load: Load<'a>,
     /// The node on which others make way for them.
-    nominated: Option<usize>,
+    nominated: Option<NodeId>,
     /// Whether it matters to nobody that takes part which of them is where, nor to them who is.
     indifferent: bool,
 }
@@ -85,7 +86,7 @@ pub(super) fn take_places<'a>(model: &Model<'a>, placement: &mut Placement<'a>) 
     let mut placed = Vec::new();
     for kind in model.before.unbound() {
         for pod in kind.iter().map(|index| model.before.pod(*index)) {
-            let fits = |node: &&usize| {
+            let fits = |node: &&NodeId| {
                 scheduling::decide_on(placement, &Incoming::of(pod), **node) == Decision::Fits
             };
             let Some(node) = model.nodes.iter().find(fits).filter(|_| !plays(model, pod)) else {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::cluster::ids::NodeId;
 use crate::findings::gap::{Class, Gap};
 use crate::kubernetes::creation;
 use crate::kubernetes::preemption::{self, Way};
@@ -18,7 +19,7 @@ const MAX_TRIALS: usize = 64;
 /// A way to make room for a pod of which all victims take part.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Playable {
-    node: usize,
+    node: NodeId,
     victims: Vec<Victim>,
 }
 
@@ -120,7 +121,7 @@ impl<'a> Play<'_, 'a, '_> {
         &self,
         state: &mut State<'a>,
         index: ReplacementId,
-        preemption_candidates: &[usize],
+        preemption_candidates: &[NodeId],
         why: &str,
     ) -> bool {
         let key = &self.model.workload_of(state.replacements[index].controller).key;
@@ -161,7 +162,7 @@ impl<'a> Play<'_, 'a, '_> {
         state: &State<'a>,
         incoming: &Incoming<'a>,
         priority: i64,
-        preemption_candidates: &[usize],
+        preemption_candidates: &[NodeId],
     ) -> Vec<Way<'a>> {
         let snapshot = self.model.snapshot;
         let known = |budget| self.model.budgets.find(|entry| std::ptr::eq(entry.budget, budget));
@@ -202,7 +203,7 @@ impl<'a> Play<'_, 'a, '_> {
         &self,
         state: &State<'a>,
         priority: i64,
-        preemption_candidates: &[usize],
+        preemption_candidates: &[NodeId],
     ) {
         let lower =
             preemption_candidates.iter().flat_map(|node| state.placement.node(*node).occupants());

@@ -4,6 +4,7 @@ use std::cell::OnceCell;
 
 use typed_arena::Arena;
 
+use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Condition, Node, Pod, PodStatus, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
@@ -91,8 +92,8 @@ pub fn at_rest(trace: &Trace<'_>) -> Changes {
 
 /// Which replacement is where, and whose removal was asked for: what makes one such cluster differ
 /// from another.
-fn places(trace: &Trace<'_>, state: &State<'_>) -> (Vec<(String, Option<usize>)>, Vec<bool>) {
-    let mut places: Vec<(String, Option<usize>)> = state
+fn places(trace: &Trace<'_>, state: &State<'_>) -> (Vec<(String, Option<NodeId>)>, Vec<bool>) {
+    let mut places: Vec<(String, Option<NodeId>)> = state
         .replacements
         .iter()
         .map(|replacement| {

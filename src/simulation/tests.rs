@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use crate::cluster::ids::NodeId;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{NotRead, Reason, Scope, ServerVersion, Snapshot};
 use crate::findings::gap::{Class, Gap};
@@ -204,6 +205,7 @@ fn node(name: &str, cpu: usize) -> String {
 
 /// A replacement that runs on a node, and is Ready where the pods of its controller become that.
 fn landed(controller: ControllerId, replaces: Option<CandidateId>, node: usize) -> Replacement {
+    let node = NodeId::from(node);
     Replacement {
         controller,
         replaces,

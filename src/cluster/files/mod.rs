@@ -157,7 +157,6 @@ fn read_within(inputs: &[PathBuf], complete: bool, limits: Limits) -> Result<Sna
         frame.enter(&mut snapshot);
     }
     snapshot.control_plane_endpoint = endpoint.or(snapshot.control_plane_endpoint);
-    snapshot.objects.budgets.upgrade();
     let of_input = |error: InputError| error.of_input(&names.join(", "));
     contradictions::names(&snapshot.objects).map_err(of_input)?;
     let mut lacking = BTreeSet::new();

@@ -4,6 +4,7 @@
 
 use super::Obstacle;
 use super::kubelet_admission::{OS, others, stated_systems};
+use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Node, Pod};
 use crate::kubernetes::scheduling::{Incoming, NodeSet, Placement};
 
@@ -58,7 +59,7 @@ fn never_pulled(
     let image = full_name(&container.image);
     // Where it runs without being listed, the lists tell nothing.
     let listed = has_image(ran_on, &image) == Some(true);
-    let tells = |node: &usize| has_image(placement.node(*node).node(), &image).filter(|_| listed);
+    let tells = |node: &NodeId| has_image(placement.node(*node).node(), &image).filter(|_| listed);
     let lacking: NodeSet = nodes.iter().filter(|node| tells(node) == Some(false)).collect();
     let perhaps: NodeSet = nodes.iter().filter(|node| tells(node).is_none()).collect();
     let (name, on) = (&container.name, &ran_on.metadata.name);

@@ -3,6 +3,7 @@
 //! makes another.
 
 use super::Obstacle;
+use crate::cluster::ids::NodeId;
 use crate::kubernetes::scheduling::{Incoming, NodeSet, Placement};
 
 /// The label that every kubelet gives its node.
@@ -46,9 +47,9 @@ fn groups(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Option<Obstacle
     let strict =
         incoming.spec.security_context.supplemental_groups_policy.as_deref() == Some("Strict");
     let lacks =
-        |node: &usize| !placement.node(*node).node().status.features.supplemental_groups_policy;
+        |node: &NodeId| !placement.node(*node).node().status.features.supplemental_groups_policy;
     strict.then(|| Obstacle {
-        nodes: (0..placement.size()).filter(lacks).collect(),
+        nodes: placement.ids().filter(lacks).collect(),
         certain: false,
         only_choice: false,
         why: "its kubelet may reject pods with supplementalGroupsPolicy Strict".to_owned(),

@@ -42,6 +42,6 @@ mod tests {
         let text =
             [node("a", "True"), node("b", "False"), node("c", "Unknown"), "node d {}".to_owned()]
                 .concat();
-        assert_eq!(nodes(&text), Some((NodeSet::from_iter([1, 2]), true)));
+        assert_eq!(nodes(&text), Some((NodeSet::from_iter([1.into(), 2.into()]), true)));
     }
 }

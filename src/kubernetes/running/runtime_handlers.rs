@@ -23,7 +23,7 @@ pub(super) fn obstacles(
         return None;
     }
     Some(Obstacle {
-        nodes: (0..placement.size()).filter(|node| lacks(placement.node(*node).node())).collect(),
+        nodes: placement.ids().filter(|node| lacks(placement.node(*node).node())).collect(),
         certain: true,
         only_choice: false,
         why: format!(

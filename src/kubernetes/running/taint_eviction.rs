@@ -64,7 +64,7 @@ mod tests {
                 tolerationSeconds: 60}",
         );
         let expected = |why: &str, certain| Obstacle {
-            nodes: NodeSet::from_iter([0]),
+            nodes: NodeSet::from_iter([0.into()]),
             certain,
             only_choice: false,
             why: why.to_owned(),

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use crate::cluster::ids::NodeId;
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
 
@@ -16,7 +17,7 @@ impl<'a> Placement<'a> {
     pub fn follow(&mut self, snapshot: &'a Snapshot, pods: &BTreeSet<usize>) {
         let before = self.snapshot;
         let mut left = NodeSet::default();
-        let mut joined: BTreeMap<usize, Vec<&'a Pod>> = BTreeMap::new();
+        let mut joined: BTreeMap<NodeId, Vec<&'a Pod>> = BTreeMap::new();
         for pod in pods {
             let (old, new) = (before.pods.at(*pod), snapshot.pods.at(*pod));
             if let Some(node) = old.node().and_then(|node| self.index(node)) {

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use foldhash::HashMap;
 
+use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{
     LabelSelector, PodAffinityTerm, PodSpec, SelectorOperator, StringMap,
 };
@@ -221,12 +222,12 @@ type Label<'a> = (&'a str, &'a str);
 /// Pods with required anti-affinity, as their node and their place on it, by a label that all have
 /// whom a term means; by `None` where the term names no label.
 #[derive(Clone, Debug)]
-pub(super) struct AntiAffinityIndex<'a>(HashMap<Option<Label<'a>>, BTreeSet<(usize, usize)>>);
+pub(super) struct AntiAffinityIndex<'a>(HashMap<Option<Label<'a>>, BTreeSet<(NodeId, usize)>>);
 
 impl<'a> AntiAffinityIndex<'a> {
     pub(super) fn new(nodes: &[NodeState<'a>]) -> Self {
         let mut known = Self(HashMap::default());
-        for (node, state) in nodes.iter().enumerate() {
+        for (node, state) in NodeId::all(nodes.len()).zip(nodes) {
             for (label, place) in Self::on(state) {
                 known.0.entry(label).or_default().insert((node, place));
             }
@@ -235,7 +236,7 @@ impl<'a> AntiAffinityIndex<'a> {
     }
 
     /// Puts the pods of a node in the place of those that were on it.
-    pub(super) fn exchange(&mut self, node: usize, old: &NodeState<'a>, new: &NodeState<'a>) {
+    pub(super) fn exchange(&mut self, node: NodeId, old: &NodeState<'a>, new: &NodeState<'a>) {
         for (label, place) in Self::on(old) {
             if let Some(known) = self.0.get_mut(&label) {
                 known.remove(&(node, place));
@@ -259,7 +260,7 @@ impl<'a> AntiAffinityIndex<'a> {
     }
 
     /// Those that may mean a pod with these labels.
-    fn of(&self, labels: &StringMap) -> Vec<(usize, usize)> {
+    fn of(&self, labels: &StringMap) -> Vec<(NodeId, usize)> {
         let labels = labels.iter().map(|(key, value)| Some((key.as_str(), value.as_str())));
         let known = labels.chain([None]).filter_map(|label| self.0.get(&label));
         known.flatten().copied().collect()

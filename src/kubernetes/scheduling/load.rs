@@ -7,6 +7,7 @@ use foldhash::HashMap;
 
 use super::resources_fit::{self, Amounts};
 use super::{Incoming, NodeSet, NodeState, Placement};
+use crate::cluster::ids::NodeId;
 
 /// What some pods request in sum.
 #[derive(Clone, Debug, Default)]
@@ -43,7 +44,7 @@ impl<'a> Load<'a> {
 
 /// For each resource, `None` being places for pods: what is left of it on each node, the least
 /// first.
-pub(super) type Scarcest = HashMap<Option<String>, Rc<BTreeSet<(Option<i128>, usize)>>>;
+pub(super) type Scarcest = HashMap<Option<String>, Rc<BTreeSet<(Option<i128>, NodeId)>>>;
 
 impl NodeState<'_> {
     /// What is left of a resource, or of places for pods; `None` where that cannot be told.
@@ -83,7 +84,7 @@ impl Placement<'_> {
     }
 
     /// Whether a node has no room for one pod any more once another one is there.
-    pub fn closes(&self, node: usize, there: &Load<'_>, pod: &Load<'_>) -> bool {
+    pub fn closes(&self, node: NodeId, there: &Load<'_>, pod: &Load<'_>) -> bool {
         let state = self.node(node);
         pod.wanted().any(|(resource, wanted)| {
             let taken = match resource {
@@ -117,7 +118,7 @@ impl Placement<'_> {
             .wanted()
             .map(|(resource, wanted)| (resource, wanted, requested(resource)))
             .collect();
-        let there = |node: usize| domains.iter().any(|nodes| nodes.contains(node));
+        let there = |node: NodeId| domains.iter().any(|nodes| nodes.contains(node));
         for (resource, ..) in &asked {
             let nodes_by_free_capacity = self.nodes_by_free_capacity(*resource);
             if nodes_by_free_capacity
@@ -129,7 +130,7 @@ impl Placement<'_> {
             }
         }
         // Most often one node has room for all, and that with the most places is one.
-        let has_room = |node: usize| {
+        let has_room = |node: NodeId| {
             asked.iter().all(|(resource, wanted, requested)| {
                 let enough = wanted
                     .zip(*requested)
@@ -182,10 +183,10 @@ impl Placement<'_> {
     fn nodes_by_free_capacity(
         &self,
         resource: Option<&str>,
-    ) -> Rc<BTreeSet<(Option<i128>, usize)>> {
+    ) -> Rc<BTreeSet<(Option<i128>, NodeId)>> {
         let mut known = self.first.nodes_by_free_capacity.borrow_mut();
         let sorted = known.entry(resource.map(str::to_owned)).or_insert_with(|| {
-            let nodes = self.first.nodes.iter().enumerate();
+            let nodes = self.ids().zip(&self.first.nodes);
             Rc::new(nodes.map(|(node, state)| (state.left(resource), node)).collect())
         });
         sorted.clone()
@@ -222,7 +223,7 @@ mod tests {
             |placement: &Placement<'_>, nodes: &[usize], pod: &Incoming<'_>, count: usize| {
                 let mut load = Load::default();
                 load.add(&Load::of(pod), count);
-                placement.have_room_for(&nodes.iter().copied().collect(), &load)
+                placement.have_room_for(&nodes.iter().copied().map(NodeId::from).collect(), &load)
             };
         let two = incoming(&two);
         assert!(room(&placement, &[0, 1], &two, 2) && !room(&placement, &[0, 1], &two, 3));
@@ -232,7 +233,7 @@ mod tests {
         );
         assert!(!room(&placement, &[3], &two, 1), "places that are not stated");
         placement.bind(
-            1,
+            1.into(),
             super::super::Occupant {
                 namespace: "d",
                 name: "there",
@@ -293,7 +294,7 @@ mod tests {
                 all.add(&Load::of(&incoming(other)), 1);
             }
             let takes = |index: &usize| nodes[*index][0] >= pod[0] && nodes[*index][1] >= pod[1];
-            let free: NodeSet = (0..nodes.len()).filter(takes).collect();
+            let free: NodeSet = (0..nodes.len()).filter(takes).map(NodeId::from).collect();
             let asked = asks(&pod);
             let keeps = placement.keeps_room_for(&Load::of(&incoming(&asked)), std::slice::from_ref(&free), 0, &all);
             let kept_out = can_be_kept_out(&mut nodes.clone(), pod, &others);

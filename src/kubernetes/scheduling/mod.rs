@@ -33,6 +33,7 @@ mod volumes;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Node, PodSpec, Taint, TopologySpreadConstraint, Volume};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::versions::TOLERATIONS_COMPARE;
@@ -215,7 +216,7 @@ pub fn nodes_decide_alone(placement: &Placement<'_>, pod: &Prepared<'_>) -> bool
 /// Those of the nodes that lack room for a pod, and would have it without the pods there.
 pub fn full(placement: &Placement<'_>, pod: &Prepared<'_>, nodes: &NodeSet) -> NodeSet {
     let classes = placement.snapshot.device_classes.seen();
-    let is_full = |node: &usize| {
+    let is_full = |node: &NodeId| {
         let decision = resources_fit::filter(placement.node(*node), &pod.requests, classes);
         matches!(decision, Decision::Refused(refusal) if refusal.resolvable)
     };
@@ -247,7 +248,7 @@ pub fn finds_place(placement: &Placement<'_>, incoming: &Incoming<'_>, or_may: b
 }
 
 /// Whether one node takes a pod, as [`decide_all`] says it.
-pub fn decide_on(placement: &Placement<'_>, incoming: &Incoming<'_>, node: usize) -> Decision {
+pub fn decide_on(placement: &Placement<'_>, incoming: &Incoming<'_>, node: NodeId) -> Decision {
     if let Some(of_all) = decided_by_others(incoming.spec) {
         return of_all;
     }
@@ -322,7 +323,7 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
     }
 
     /// What all filters say of a node, by what those say that look at it alone.
-    fn with_others(&self, alone: Decision, node: usize) -> Decision {
+    fn with_others(&self, alone: Decision, node: NodeId) -> Decision {
         let others = self.others.iter().filter(|(concerned, _)| concerned.contains(node));
         let others = others.map(|(_, filter)| filter.filter(self.placement.node(node)));
         first([self.before.clone(), alone].into_iter().chain(others))
@@ -387,7 +388,7 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
         }
         let ask = || {
             let mut decisions = Decisions::new();
-            for (index, node) in first.nodes.iter().enumerate() {
+            for (index, node) in NodeId::all(first.nodes.len()).zip(&first.nodes) {
                 decisions.entry(self.alone(node)).or_default().insert(index);
             }
             Rc::new(decisions)
@@ -487,7 +488,7 @@ mod tests {
             let mut nodes = NodeSet::default();
             let fits = decisions.iter().filter(|(decision, _)| **decision == Decision::Fits);
             fits.for_each(|(_, those)| nodes.add(those));
-            nodes.iter().collect::<Vec<_>>()
+            nodes.iter().map(usize::from).collect::<Vec<_>>()
         };
         for (pod, expected) in [(&refused, vec![]), (&taken, vec![0, 2])] {
             let incoming = incoming(pod);
@@ -496,7 +497,7 @@ mod tests {
             assert_eq!(nodes(&fitting(&placement, &Prepared::new(&incoming))), expected);
             assert_eq!(finds_place(&placement, &incoming, true), !expected.is_empty());
             for node in 0..3 {
-                let fits = decide_on(&placement, &incoming, node) == Decision::Fits;
+                let fits = decide_on(&placement, &incoming, node.into()) == Decision::Fits;
                 assert_eq!(fits, expected.contains(&node), "{node}");
             }
         }
@@ -508,29 +509,30 @@ mod tests {
         let before = Placement::new(&snapshot);
         let mut after = before.clone();
         assert_eq!(said_of(&before, LARGE), ["Insufficient cpu", "node(s) were unschedulable"]);
-        assert!(after.terminate(0, "d", "one"));
+        assert!(after.terminate(0.into(), "d", "one"));
         assert_eq!(said_of(&after, LARGE), ["Insufficient cpu", "node(s) were unschedulable"]);
-        assert_eq!(after.remove(0, "d", "one").map(|pod| pod.terminating), Some(true));
+        assert_eq!(after.remove(0.into(), "d", "one").map(|pod| pod.terminating), Some(true));
         assert!(
-            after.remove(0, "d", "one").is_none()
-                && !after.terminate(0, "d", "one")
-                && !after.terminate(9, "d", "one")
+            after.remove(0.into(), "d", "one").is_none()
+                && !after.terminate(0.into(), "d", "one")
+                && !after.terminate(9.into(), "d", "one")
         );
-        after.uncordon(1);
+        after.uncordon(1.into());
         assert_eq!(said_of(&after, LARGE), ["fits", "fits"]);
-        after.cordon(0);
+        after.cordon(0.into());
         let small = pod(SMALL);
         let Incoming { namespace, labels, spec } = incoming(&small);
         for _ in 0..3 {
-            after.bind(1, Occupant { namespace, name: "", labels, spec, terminating: false });
+            after
+                .bind(1.into(), Occupant { namespace, name: "", labels, spec, terminating: false });
         }
         assert_eq!(said_of(&after, LARGE), ["node(s) were unschedulable", "Insufficient cpu"]);
         assert_eq!(said_of(&after, SMALL), ["node(s) were unschedulable", "fits"]);
-        assert_eq!(after.node(1).requested("cpu"), Some(3000));
-        after.remove(1, "d", "");
-        assert_eq!(after.node(1).requested("cpu"), Some(2000));
+        assert_eq!(after.node(1.into()).requested("cpu"), Some(3000));
+        after.remove(1.into(), "d", "");
+        assert_eq!(after.node(1.into()).requested("cpu"), Some(2000));
         assert_eq!(said_of(&before, LARGE), ["Insufficient cpu", "node(s) were unschedulable"]);
-        assert_eq!((before.index("b"), before.index("c")), (Some(1), None));
+        assert_eq!((before.index("b"), before.index("c")), (Some(1.into()), None));
     }
 
     #[test]

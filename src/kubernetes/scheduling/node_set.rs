@@ -1,5 +1,6 @@
 //! Sets of nodes.
 
+use crate::cluster::ids::NodeId;
 /// Nodes of a placement, by their indexes. In a large cluster most nodes are alike to a pod, and to
 /// name each of them for each pod takes longer than all else.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -29,12 +30,14 @@ impl NodeSet {
     }
 
     /// Whether a node is in it.
-    pub fn contains(&self, node: usize) -> bool {
+    pub fn contains(&self, node: NodeId) -> bool {
+        let node = usize::from(node);
         self.words.get(node / BITS).is_some_and(|word| word >> (node % BITS) & 1 == 1)
     }
 
     /// Puts a node in.
-    pub fn insert(&mut self, node: usize) {
+    pub fn insert(&mut self, node: NodeId) {
+        let node = usize::from(node);
         if self.words.len() <= node / BITS {
             self.words.resize(node / BITS + 1, 0);
         }
@@ -42,7 +45,8 @@ impl NodeSet {
     }
 
     /// Takes a node out.
-    pub fn remove(&mut self, node: usize) {
+    pub fn remove(&mut self, node: NodeId) {
+        let node = usize::from(node);
         if let Some(word) = self.words.get_mut(node / BITS) {
             *word &= !(1 << (node % BITS));
         }
@@ -78,7 +82,7 @@ impl NodeSet {
     }
 
     /// Those that are in another set as one of them is, or as little.
-    pub fn as_in(mut self, node: usize, other: &Self) -> Self {
+    pub fn as_in(mut self, node: NodeId, other: &Self) -> Self {
         if other.contains(node) {
             self.words.truncate(other.words.len());
             self.words.iter_mut().zip(&other.words).for_each(|(word, other)| *word &= other);
@@ -115,9 +119,9 @@ impl Nodes<'_> {
 }
 
 impl Iterator for Nodes<'_> {
-    type Item = usize;
+    type Item = NodeId;
 
-    fn next(&mut self) -> Option<usize> {
+    fn next(&mut self) -> Option<NodeId> {
         while self.word == 0 {
             if !self.turn() {
                 return None;
@@ -125,11 +129,11 @@ impl Iterator for Nodes<'_> {
         }
         let bit = self.word.trailing_zeros() as usize;
         self.word &= self.word - 1;
-        Some(self.index * BITS + bit)
+        Some(NodeId::from(self.index * BITS + bit))
     }
 
     /// Passes over whole words.
-    fn nth(&mut self, mut count: usize) -> Option<usize> {
+    fn nth(&mut self, mut count: usize) -> Option<NodeId> {
         while count >= self.word.count_ones() as usize {
             count -= self.word.count_ones() as usize;
             if !self.turn() {
@@ -143,8 +147,8 @@ impl Iterator for Nodes<'_> {
     }
 }
 
-impl FromIterator<usize> for NodeSet {
-    fn from_iter<I: IntoIterator<Item = usize>>(nodes: I) -> Self {
+impl FromIterator<NodeId> for NodeSet {
+    fn from_iter<I: IntoIterator<Item = NodeId>>(nodes: I) -> Self {
         let mut set = Self::default();
         for node in nodes {
             set.insert(node);
@@ -162,6 +166,7 @@ mod tests {
     #[test]
     fn as_a_set_of_numbers() {
         let sets = [vec![], vec![0], vec![63, 64], vec![0, 1, 200], vec![200], (0..130).collect()];
+        let sets = sets.map(|set| Vec::from_iter(set.into_iter().map(NodeId::from)));
         for one in &sets {
             let set: NodeSet = one.iter().copied().collect();
             assert_eq!(set.iter().collect::<Vec<_>>(), *one);
@@ -169,16 +174,16 @@ mod tests {
                 assert_eq!(set.iter().skip(count).collect::<Vec<_>>(), one[count..]);
             }
             assert_eq!((set.len(), set.is_empty()), (one.len(), one.is_empty()));
-            assert!((0..300).all(|node| set.contains(node) == one.contains(&node)));
+            assert!(NodeId::all(300).all(|node| set.contains(node) == one.contains(&node)));
             for other in &sets {
-                let (one, other): (BTreeSet<usize>, BTreeSet<usize>) =
+                let (one, other): (BTreeSet<NodeId>, BTreeSet<NodeId>) =
                     (one.iter().copied().collect(), other.iter().copied().collect());
                 let second: NodeSet = other.iter().copied().collect();
                 assert_eq!(set == second, one == other);
                 let (without, with) = set.split(&second);
                 assert_eq!(without, one.difference(&other).copied().collect());
                 assert_eq!(with, one.intersection(&other).copied().collect());
-                for node in 0..300 {
+                for node in NodeId::all(300) {
                     assert_eq!(
                         set.clone().as_in(node, &second),
                         if other.contains(&node) { with.clone() } else { without.clone() }

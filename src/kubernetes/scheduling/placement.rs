@@ -7,6 +7,7 @@ use std::sync::LazyLock;
 
 use foldhash::{HashMap, HashSet};
 
+use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Condition, LabelSelector, Node, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::by_label::ByLabel;
@@ -26,7 +27,7 @@ use super::{Decisions, KEPT, NodeSet, Requests, scores};
 pub(super) struct First<'a> {
     pub(super) nodes: Vec<NodeState<'a>>,
     /// The indexes of the nodes.
-    pub(super) by_name: HashMap<&'a str, usize>,
+    pub(super) by_name: HashMap<&'a str, NodeId>,
     /// By which those are told that were cloned from it.
     pub(super) origin: Rc<()>,
     pub(super) anti_affinity: AntiAffinityIndex<'a>,
@@ -83,7 +84,9 @@ impl First<'_> {
     /// The node that a pod stays on.
     pub(super) fn home(&self, pod: &Pod) -> Option<u32> {
         let node = *self.by_name.get(pod.node()?)?;
-        u32::try_from(node).ok().filter(|_| !pod.finished() && !pod.metadata.terminating())
+        u32::try_from(usize::from(node))
+            .ok()
+            .filter(|_| !pod.finished() && !pod.metadata.terminating())
     }
 
     /// The nodes that have changed since there had been so many changes.
@@ -102,14 +105,14 @@ const REMEMBERED: usize = 1 << 18;
 pub(super) struct History {
     /// For each change the node, and the version that the placement had before. A change's own version
     /// is its place among all, from 1.
-    changes: Vec<(usize, usize)>,
+    changes: Vec<(NodeId, usize)>,
     /// How many came before these.
     forgotten: usize,
 }
 
 impl History {
     /// Notes a change; its version.
-    fn note(&mut self, node: usize, before: usize) -> usize {
+    fn note(&mut self, node: NodeId, before: usize) -> usize {
         if self.changes.len() == REMEMBERED {
             self.forgotten += REMEMBERED;
             self.changes.clear();
@@ -138,7 +141,7 @@ pub struct Placement<'a> {
     pub(super) snapshot: &'a Snapshot,
     pub(super) first: Rc<First<'a>>,
     /// Nodes that differ from how they were first.
-    pub(super) changed: BTreeMap<usize, Rc<NodeState<'a>>>,
+    pub(super) changed: BTreeMap<NodeId, Rc<NodeState<'a>>>,
     /// The same nodes.
     pub(super) differing: NodeSet,
     /// The version of the last change: placements cloned from the same first one that have it in
@@ -187,10 +190,10 @@ impl<'a> Placement<'a> {
             nodes.push(known.node(&UNNAMED));
         }
         let those = |is: &dyn Fn(&NodeState<'_>) -> bool| {
-            (0..nodes.len()).filter(|node| is(&nodes[*node])).collect()
+            NodeId::all(nodes.len()).filter(|node| is(&nodes[*node])).collect()
         };
         let first = First {
-            by_name: nodes.iter().map(NodeState::name).zip(0..).collect(),
+            by_name: nodes.iter().map(NodeState::name).zip(NodeId::all(nodes.len())).collect(),
             origin: Rc::default(),
             anti_affinity: AntiAffinityIndex::new(&nodes),
             domains: RefCell::default(),
@@ -246,13 +249,18 @@ impl<'a> Placement<'a> {
         self.first.nodes.len()
     }
 
-    /// A node, by its index.
-    pub fn node(&self, node: usize) -> &NodeState<'a> {
+    /// The ids of all nodes.
+    pub fn ids(&self) -> impl Iterator<Item = NodeId> + Clone + use<> {
+        NodeId::all(self.size())
+    }
+
+    /// A node, by its id.
+    pub fn node(&self, node: NodeId) -> &NodeState<'a> {
         self.change_of(node).unwrap_or(&self.first.nodes[node])
     }
 
     /// A node, if it differs from how it was first.
-    pub(super) fn change_of(&self, node: usize) -> Option<&NodeState<'a>> {
+    pub(super) fn change_of(&self, node: NodeId) -> Option<&NodeState<'a>> {
         // Most do not.
         let changed = self.differing.contains(node).then(|| self.changed.get(&node));
         changed.flatten().map(|changed| &**changed)
@@ -260,7 +268,7 @@ impl<'a> Placement<'a> {
 
     /// The nodes, in the snapshot's order (by name).
     pub fn nodes(&self) -> impl Iterator<Item = &NodeState<'a>> {
-        (0..self.size()).map(|node| self.node(node))
+        self.ids().map(|node| self.node(node))
     }
 
     /// Nodes that are Ready.
@@ -313,7 +321,7 @@ impl<'a> Placement<'a> {
         let mut known = self.first.domains.borrow_mut();
         let domains = known.entry(key.to_owned()).or_insert_with(|| {
             let mut domains: HashMap<String, NodeSet> = HashMap::default();
-            for (index, node) in self.first.nodes.iter().enumerate() {
+            for (index, node) in self.ids().zip(&self.first.nodes) {
                 if let Some(value) = node.node.metadata.labels.text(key) {
                     domains.entry(value.to_owned()).or_default().insert(index);
                 }
@@ -349,7 +357,7 @@ impl<'a> Placement<'a> {
         &self,
         namespace: &str,
         selectors: &[&LabelSelector],
-    ) -> Vec<(usize, Occupant<'a>)> {
+    ) -> Vec<(NodeId, Occupant<'a>)> {
         let mut indexes: Vec<usize> = Vec::new();
         if let Some(read) = self.read_in(namespace) {
             let matching = selectors.iter().flat_map(|selector| read.by_label.matching(selector));
@@ -368,11 +376,11 @@ impl<'a> Placement<'a> {
     }
 
     /// The node of each pod of a namespace that stays on one and that the selector matches.
-    pub(super) fn nodes_of(&self, namespace: &str, selector: &LabelSelector) -> Vec<usize> {
+    pub(super) fn nodes_of(&self, namespace: &str, selector: &LabelSelector) -> Vec<NodeId> {
         let mut nodes = Vec::new();
         if let Some(read) = self.read_in(namespace) {
             for place in read.by_label.matching(selector) {
-                let Some(node) = read.nodes[place].map(|node| node as usize) else {
+                let Some(node) = read.nodes[place].map(|node| NodeId::from(node as usize)) else {
                     continue;
                 };
                 let changed = self.change_of(node);
@@ -407,7 +415,7 @@ impl<'a> Placement<'a> {
 
     /// The pods of a namespace that came later than the first ones, or have changed, with the index
     /// of the node.
-    fn newer_in(&self, namespace: &str) -> Vec<(usize, Occupant<'a>)> {
+    fn newer_in(&self, namespace: &str) -> Vec<(NodeId, Occupant<'a>)> {
         let nodes = match self.first.occupied {
             true => self.newer_in.get(namespace).cloned().unwrap_or_default(),
             false => self.changed.keys().copied().collect(),
@@ -422,7 +430,7 @@ impl<'a> Placement<'a> {
     }
 
     /// Those of them that have required anti-affinity.
-    pub(super) fn newer_with_anti_affinity(&self) -> impl Iterator<Item = (usize, Occupant<'a>)> {
+    pub(super) fn newer_with_anti_affinity(&self) -> impl Iterator<Item = (NodeId, Occupant<'a>)> {
         self.with_anti_affinity.iter().flat_map(|node| {
             let state = self.node(node);
             let added = self.added(state).filter(|pod| !anti_affinity(pod.spec).is_empty());
@@ -439,7 +447,7 @@ impl<'a> Placement<'a> {
     }
 
     /// Whether a pod that was read is still on its node, as it was.
-    pub(super) fn unmoved(&self, node: usize, pod: &Pod) -> bool {
+    pub(super) fn unmoved(&self, node: NodeId, pod: &Pod) -> bool {
         self.change_of(node).is_none_or(|state| state.has(pod))
     }
 
@@ -462,7 +470,7 @@ impl<'a> Placement<'a> {
     }
 
     /// The index of a node in [`Placement::nodes`].
-    pub fn index(&self, node: &str) -> Option<usize> {
+    pub fn index(&self, node: &str) -> Option<NodeId> {
         self.first.by_name.get(node).copied()
     }
 
@@ -488,10 +496,10 @@ impl<'a> Placement<'a> {
 
     pub(super) fn change<T>(
         &mut self,
-        node: usize,
+        node: NodeId,
         change: impl FnOnce(&mut NodeState<'a>) -> T,
     ) -> Option<T> {
-        let first = self.first.nodes.get(node)?;
+        let first = self.first.nodes.get(usize::from(node))?;
         let state = self.changed.entry(node).or_insert_with(|| Rc::new(first.clone()));
         self.differing.insert(node);
         let state = Rc::make_mut(state);
@@ -517,7 +525,7 @@ impl<'a> Placement<'a> {
     }
 
     /// Puts a pod on a node.
-    pub fn bind(&mut self, node: usize, occupant: Occupant<'a>) {
+    pub fn bind(&mut self, node: NodeId, occupant: Occupant<'a>) {
         self.change(node, |state| state.add(occupant));
     }
 
@@ -533,22 +541,22 @@ impl<'a> Placement<'a> {
     }
 
     /// Takes a pod off a node, as when its object is gone; `None` if it was not there.
-    pub fn remove(&mut self, node: usize, namespace: &str, name: &str) -> Option<Occupant<'a>> {
+    pub fn remove(&mut self, node: NodeId, namespace: &str, name: &str) -> Option<Occupant<'a>> {
         self.change(node, |state| state.remove(namespace, name)).flatten()
     }
 
     /// Marks a pod as terminating, as when its eviction was accepted; false if it was not there.
-    pub fn terminate(&mut self, node: usize, namespace: &str, name: &str) -> bool {
+    pub fn terminate(&mut self, node: NodeId, namespace: &str, name: &str) -> bool {
         self.change(node, |state| state.set_terminating(namespace, name)).unwrap_or(false)
     }
 
     /// Cordons a node.
-    pub fn cordon(&mut self, node: usize) {
+    pub fn cordon(&mut self, node: NodeId) {
         self.change(node, NodeState::cordon);
     }
 
     /// Uncordons a node.
-    pub fn uncordon(&mut self, node: usize) {
+    pub fn uncordon(&mut self, node: NodeId) {
         self.change(node, NodeState::uncordon);
     }
 }

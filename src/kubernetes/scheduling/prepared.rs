@@ -7,6 +7,7 @@ use super::load::Load;
 use super::node_ports::{self, HostPort};
 use super::resources_fit::Amounts;
 use super::{Decision, Decisions, Incoming, NodeChoice, NodeSet, NodeState, Placement};
+use crate::cluster::ids::NodeId;
 
 /// A pod to be placed, with what the filters read of it alone.
 #[derive(Debug)]
@@ -151,7 +152,7 @@ impl<'a> Prepared<'a> {
 }
 
 /// Puts a node to those of which the same is said.
-pub(super) fn put(decisions: &mut Decisions, node: usize, decision: Decision) {
+pub(super) fn put(decisions: &mut Decisions, node: NodeId, decision: Decision) {
     if decisions.get(&decision).is_some_and(|nodes| nodes.contains(node)) {
         return;
     }

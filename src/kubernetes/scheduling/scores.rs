@@ -11,6 +11,7 @@ use super::inter_pod_affinity;
 use super::load::Load;
 use super::taint_toleration::{Tolerance, tolerance};
 use super::{Incoming, NodeSet, NodeState, Placement};
+use crate::cluster::ids::NodeId;
 use crate::cluster::objects::LabelSelector;
 use crate::kubernetes::selectors;
 use crate::kubernetes::versions::EMPTY_SPREAD_COUNTS;
@@ -44,11 +45,11 @@ pub(super) struct Domains {
 enum Present {
     ByDomain(Vec<u16>),
     /// Where each node is one: the nodes that have some, and in order the node of each pod.
-    OnNodes(NodeSet, Vec<usize>),
+    OnNodes(NodeSet, Vec<NodeId>),
 }
 
 impl Present {
-    fn new(domains: &Domains, pods: &[usize]) -> Self {
+    fn new(domains: &Domains, pods: &[NodeId]) -> Self {
         if domains.each_its_own {
             let mut pods = pods.to_vec();
             pods.sort_unstable();
@@ -80,7 +81,7 @@ struct Company {
 impl Company {
     /// Adds what each node gets for it, where pods of the same kind were put on the nodes of
     /// `since`.
-    fn add_to(&self, sums: &mut [i64], nodes: &[usize], since: &[usize]) {
+    fn add_to(&self, sums: &mut [i64], nodes: &[NodeId], since: &[NodeId]) {
         match &*self.present {
             Present::ByDomain(present) => {
                 for (sum, node) in sums.iter_mut().zip(nodes) {
@@ -117,7 +118,7 @@ impl Company {
 struct Counts {
     selector: LabelSelector,
     /// The node of each; `None` before the first selector.
-    nodes: Option<Vec<usize>>,
+    nodes: Option<Vec<NodeId>>,
     known: Vec<(Rc<Domains>, Rc<Present>)>,
 }
 
@@ -127,7 +128,7 @@ impl Counts {
         &mut self,
         selector: &LabelSelector,
         domains: &Rc<Domains>,
-        look_up: impl FnOnce() -> Vec<usize>,
+        look_up: impl FnOnce() -> Vec<NodeId>,
     ) -> Rc<Present> {
         if self.nodes.is_none() || self.selector != *selector {
             *self = Self { selector: selector.clone(), nodes: Some(look_up()), known: Vec::new() };
@@ -220,10 +221,15 @@ impl Preferences {
 
     /// What each of the nodes gets, all of which take the pod; others of its kind were put on the
     /// nodes of `since`.
-    pub fn scores(&self, placement: &Placement<'_>, nodes: &[usize], since: &[usize]) -> Vec<i64> {
+    pub fn scores(
+        &self,
+        placement: &Placement<'_>,
+        nodes: &[NodeId],
+        since: &[NodeId],
+    ) -> Vec<i64> {
         let rooms = placement.rooms(self.requests);
-        let at_first = |node: &usize| i64::from(rooms[*node]);
-        let now = |node: &usize| {
+        let at_first = |node: &NodeId| i64::from(rooms[*node]);
+        let now = |node: &NodeId| {
             placement
                 .change_of(*node)
                 .map_or_else(|| at_first(node), |state| i64::from(room(state, self.requests)))

@@ -253,7 +253,7 @@ mod tests {
         }
         let snapshot = cluster(cordoned);
         let mut placement = Placement::new(&snapshot);
-        placement.uncordon(0);
+        placement.uncordon(0.into());
         assert_eq!(said_of(&placement, &with("")), ["fits"]);
         let taint_alone = "node a {spec: {taints: [{key: node.kubernetes.io/unschedulable, \
             effect: NoSchedule}]}}";

@@ -64,7 +64,7 @@ const KEPT: usize = 4096;
 
 impl Placement<'_> {
     fn those(&self, is: impl Fn(&NodeState<'_>) -> bool) -> NodeSet {
-        (0..self.size()).filter(|node| is(&self.first.nodes[*node])).collect()
+        self.ids().filter(|node| is(&self.first.nodes[*node])).collect()
     }
 
     fn labelled(&self, key: &str) -> NodeSet {
@@ -488,7 +488,7 @@ mod tests {
             let pod = pod(&spread(extra));
             let placement = Placement::new(snapshot);
             let spread = TopologySpread::new(&placement, &incoming(&pod));
-            super::super::testing::words(spread.filter(placement.node(0)))
+            super::super::testing::words(spread.filter(placement.node(0.into())))
         };
         assert_eq!(refused(&snapshot, ""), unknown);
         assert_eq!(refused(&snapshot, "labelSelector: {}"), "fits");

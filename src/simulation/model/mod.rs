@@ -15,6 +15,7 @@ pub use pod_templates::{Effort, PodTemplates};
 use std::collections::BTreeSet;
 
 use crate::cluster::answers::Denied;
+use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{ApiService, CustomResourceDefinition, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::findings::gap::Gap;
@@ -51,7 +52,7 @@ pub struct Candidate<'a> {
     /// Which turn its node has; none at all where it may only be preempted.
     pub turn: usize,
     /// Its node, as an index of the placement.
-    pub node: usize,
+    pub node: NodeId,
     /// Whether its node is not drained, so that it goes only if it is preempted.
     pub victim: bool,
     /// What kubectl's filters say.
@@ -145,7 +146,7 @@ impl Controller<'_> {
     }
 
     /// What speaks against a replacement on a node.
-    pub fn obstacle(&self, node: usize) -> Option<&Obstacle> {
+    pub fn obstacle(&self, node: NodeId) -> Option<&Obstacle> {
         self.obstacles.iter().find(|obstacle| obstacle.nodes.contains(node))
     }
 }
@@ -288,9 +289,9 @@ pub struct Model<'a> {
     /// Flags of the drain.
     pub flags: DrainFlags,
     /// Nodes in the order of their turns, as indexes of the placement.
-    pub nodes: Vec<usize>,
+    pub nodes: Vec<NodeId>,
     /// Nodes that are drained afterwards.
-    pub later: Vec<usize>,
+    pub later: Vec<NodeId>,
     /// How thoroughly it is played.
     pub effort: Effort,
     /// Placement before the drain, with the cordons.
@@ -347,7 +348,7 @@ impl<'a> Model<'a> {
     ) -> Self {
         let snapshot = before.snapshot();
         let mut placement = before.placement.clone();
-        let nodes: Vec<usize> = nodes.iter().filter_map(|node| placement.index(node)).collect();
+        let nodes: Vec<NodeId> = nodes.iter().filter_map(|node| placement.index(node)).collect();
         for node in &nodes {
             placement.cordon(*node);
         }

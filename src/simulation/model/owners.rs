@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Pod, PodSpec, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Scope;
@@ -77,7 +78,7 @@ impl<'a> Model<'a> {
     }
 
     /// A pod that may only be preempted.
-    pub(super) fn candidate(&self, index: usize, node: usize) -> Candidate<'a> {
+    pub(super) fn candidate(&self, index: usize, node: NodeId) -> Candidate<'a> {
         let pod = self.before.pod(index);
         Candidate {
             pod,

@@ -1,5 +1,6 @@
 //! What the scheduler does in a play: which pod it tries next, and the node that it picks.
 
+use crate::cluster::ids::NodeId;
 use crate::findings::gap::{Class, Gap};
 use crate::kubernetes::scheduling::{self, Decision, Incoming, NodeSet, Prepared};
 use crate::simulation::chooser::Chooser;
@@ -118,7 +119,7 @@ impl<'a> Play<'_, 'a, '_> {
         state: &State<'a>,
         index: ReplacementId,
         nodes: &NodeSet,
-        node: usize,
+        node: NodeId,
     ) -> NodeSet {
         let drained: NodeSet = self.model.nodes.iter().copied().collect();
         let marks = [&state.crashing(self.model, index, nodes), &drained, state.placement.ready()];
@@ -133,7 +134,7 @@ impl<'a> Play<'_, 'a, '_> {
         state: &State<'a>,
         index: ReplacementId,
         nodes: &NodeSet,
-        node: usize,
+        node: NodeId,
     ) -> bool {
         let runs =
             matches!(state.replacements[index].progress, Progress::Placed { crashes: false, .. });
@@ -150,7 +151,7 @@ impl<'a> Play<'_, 'a, '_> {
         index: ReplacementId,
         incoming: &Incoming<'a>,
         nodes: &NodeSet,
-    ) -> usize {
+    ) -> NodeId {
         let all_the_same = self.plays.order_independent && !self.model.effort.followed;
         if let Some(first) = nodes.iter().next().filter(|_| all_the_same || nodes.len() == 1) {
             return first;
@@ -159,7 +160,7 @@ impl<'a> Play<'_, 'a, '_> {
             return self.chosen(state, index, incoming, nodes);
         }
         // To this drain it makes no difference, and so there are no other ways to play.
-        let drain: usize = self.model.nodes.iter().sum();
+        let drain: usize = self.model.nodes.iter().copied().map(usize::from).sum();
         let chance = Chooser::drawn(seed(drain + (usize::from(index) << 32)));
         let open = std::mem::replace(self.chooser, chance);
         let node = self.chosen(state, index, incoming, nodes);
@@ -174,7 +175,7 @@ impl<'a> Play<'_, 'a, '_> {
         index: ReplacementId,
         incoming: &Incoming<'a>,
         nodes: &NodeSet,
-    ) -> usize {
+    ) -> NodeId {
         let controller = state.replacements[index].controller;
         match self.strategy {
             Strategy::Anywhere => {
@@ -190,10 +191,10 @@ impl<'a> Play<'_, 'a, '_> {
                     &self.model.controllers[controller].load,
                     &self.model.controllers[target].load,
                 );
-                let closes = |node: &&usize| {
+                let closes = |node: &&NodeId| {
                     target != controller && state.placement.closes(**node, pod, kept_out)
                 };
-                let closing: Vec<usize> = best.iter().filter(closes).copied().collect();
+                let closing: Vec<NodeId> = best.iter().filter(closes).copied().collect();
                 let some = if closing.is_empty() { best } else { closing };
                 some[self.chooser.pick(some.len())]
             }
@@ -210,7 +211,7 @@ impl<'a> Play<'_, 'a, '_> {
                         )
                     },
                 );
-                let common: Vec<usize> =
+                let common: Vec<NodeId> =
                     nodes.iter().filter(|node| wanted.contains(*node)).collect();
                 let some = if common.is_empty() { nodes.iter().collect() } else { common };
                 let scores = self.scores(state, controller, incoming, &some);
@@ -229,7 +230,7 @@ impl<'a> Play<'_, 'a, '_> {
         incoming: &Incoming<'a>,
         nodes: &NodeSet,
         leeway: i64,
-    ) -> Vec<usize> {
+    ) -> Vec<NodeId> {
         let all = self.drained_or_not(nodes);
         let some = self.sample(&all, state.placement.size());
         let scores = self.scores(state, controller, incoming, &some);
@@ -249,7 +250,7 @@ impl<'a> Play<'_, 'a, '_> {
     }
 
     /// The part of the nodes that take a pod which the scheduler looks at, from where it left off.
-    fn sample(&mut self, nodes: &NodeSet, size: usize) -> Vec<usize> {
+    fn sample(&mut self, nodes: &NodeSet, size: usize) -> Vec<NodeId> {
         let share = (50usize.saturating_sub(size / 125)).max(5);
         let most = (size * share / 100).max(SCORED);
         if nodes.len() <= most {
@@ -264,7 +265,7 @@ impl<'a> Play<'_, 'a, '_> {
         state: &State<'a>,
         controller: ControllerId,
         incoming: &Incoming<'a>,
-        nodes: &[usize],
+        nodes: &[NodeId],
     ) -> Vec<i64> {
         let workload = self.model.controllers[controller].workload;
         let mut since = Vec::new();
@@ -284,7 +285,7 @@ impl<'a> Play<'_, 'a, '_> {
         state: &State<'a>,
         index: ReplacementId,
         nodes: &NodeSet,
-    ) -> usize {
+    ) -> NodeId {
         let doubted = self.model.controllers[state.replacements[index].controller]
             .obstacles
             .iter()
@@ -296,7 +297,7 @@ impl<'a> Play<'_, 'a, '_> {
             .chain([drained])
             .chain(next);
         let worst = bad.map(|bad| nodes.split(&bad).1).find(|bad| !bad.is_empty());
-        let some: Vec<usize> = worst.as_ref().unwrap_or(nodes).iter().collect();
+        let some: Vec<NodeId> = worst.as_ref().unwrap_or(nodes).iter().collect();
         some[self.chooser.pick(some.len())]
     }
 
@@ -392,7 +393,7 @@ impl<'a> Play<'_, 'a, '_> {
 }
 
 /// The nodes whose score is meant.
-fn meant(nodes: &[usize], scores: &[i64], meant: impl Fn(i64) -> bool) -> Vec<usize> {
+fn meant(nodes: &[NodeId], scores: &[i64], meant: impl Fn(i64) -> bool) -> Vec<NodeId> {
     let scored = nodes.iter().zip(scores);
     scored.filter(|(_, score)| meant(**score)).map(|(node, _)| *node).collect()
 }

@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 
 use serving::answering;
 
+use crate::cluster::ids::NodeId;
 use crate::findings::gap::Class;
 use crate::findings::outcome::DrainOutcome;
 use crate::kubernetes::eviction::Allowance;
@@ -61,12 +62,12 @@ pub enum Progress {
     /// It waits for pods of a lower priority to make room for it.
     Nominated {
         /// The node, as an index of the placement.
-        node: usize,
+        node: NodeId,
     },
     /// It has a node, and runs there or not.
     Placed {
         /// The node, as an index of the placement.
-        node: usize,
+        node: NodeId,
         /// Whether a port that it binds is taken there, or the node does not keep it.
         crashes: bool,
     },
@@ -305,16 +306,14 @@ impl<'a> State<'a> {
 
     /// Whether a volume of a replacement is still attached to another node, where another pod uses
     /// it too.
-    fn waits_for_volume(&self, model: &Model<'a>, controller: ControllerId, node: usize) -> bool {
+    fn waits_for_volume(&self, model: &Model<'a>, controller: ControllerId, node: NodeId) -> bool {
         let entry = &model.controllers[controller];
         let namespace = entry.template.map_or("", |template| template.namespace);
         entry.single_node.iter().any(|(claim, certain)| {
             (*certain || model.assume.worst(Class::Nodes))
-                && self
-                    .placement
-                    .nodes()
-                    .enumerate()
-                    .any(|(other, state)| other != node && state.uses_claim(namespace, claim))
+                && self.placement.ids().any(|other| {
+                    other != node && self.placement.node(other).uses_claim(namespace, claim)
+                })
         })
     }
 
@@ -410,7 +409,7 @@ impl<'a> State<'a> {
         &mut self,
         model: &Model<'a>,
         index: ReplacementId,
-        node: usize,
+        node: NodeId,
         victims: &[Victim],
     ) {
         let controller = self.replacements[index].controller;
@@ -456,7 +455,7 @@ impl<'a> State<'a> {
     }
 
     /// Puts a replacement on a node, one of those that it may be on.
-    pub fn bind(&mut self, model: &Model<'a>, index: ReplacementId, node: usize, nodes: NodeSet) {
+    pub fn bind(&mut self, model: &Model<'a>, index: ReplacementId, node: NodeId, nodes: NodeSet) {
         let crashes = self.crashes(model, index, node);
         if let Some(occupant) = self.occupant(model, index) {
             self.placement.bind(node, occupant);
@@ -506,13 +505,13 @@ impl<'a> State<'a> {
 
     /// Whether a port that a replacement binds is taken on a node, or it certainly does not run
     /// there for another reason.
-    pub fn crashes(&self, model: &Model<'a>, index: ReplacementId, node: usize) -> bool {
+    pub fn crashes(&self, model: &Model<'a>, index: ReplacementId, node: NodeId) -> bool {
         let controller = &model.controllers[self.replacements[index].controller];
         controller.obstacle(node).is_some_and(|obstacle| obstacle.certain)
             || self.port_taken(&controller.ports, node)
     }
 
-    fn port_taken(&self, ports: &[BoundPort], node: usize) -> bool {
+    fn port_taken(&self, ports: &[BoundPort], node: NodeId) -> bool {
         !ports.is_empty()
             && self.placement.node(node).occupants().any(|occupant| {
                 !occupant.terminating
