@@ -26,6 +26,8 @@ pub(crate) use ids;
 ids! {
     /// The place of a node among those of a snapshot, which are sorted by name.
     NodeId
+    /// The place of a pod among those of a snapshot, which are sorted by namespace and name.
+    PodId
 }
 
 impl NodeId {

@@ -14,6 +14,7 @@ use rpds::HashTrieMapSync;
 use super::objects::{Meta, Pod};
 use super::shared::Shared;
 use super::snapshot::{Listing, NotRead, Object, Scope, key};
+use crate::cluster::ids::PodId;
 
 impl Object for Pod {
     fn meta(&self) -> &Meta {
@@ -91,6 +92,11 @@ impl<'a> Pods<'a> {
         self.clone()
     }
 
+    /// Their ids.
+    pub fn ids(&self) -> impl Iterator<Item = PodId> + use<> {
+        self.indexes.clone().map(PodId::from)
+    }
+
     /// Whether there is none.
     pub fn is_empty(&self) -> bool {
         self.indexes.is_empty()
@@ -98,7 +104,7 @@ impl<'a> Pods<'a> {
 
     /// One of them, by its index among them.
     pub fn at(&self, index: usize) -> &'a Pod {
-        self.all.at(self.indexes.start + index)
+        self.all.nth(self.indexes.start + index)
     }
 }
 
@@ -106,11 +112,11 @@ impl<'a> Iterator for Pods<'a> {
     type Item = &'a Pod;
 
     fn next(&mut self) -> Option<&'a Pod> {
-        self.indexes.next().map(|index| self.all.at(index))
+        self.indexes.next().map(|index| self.all.nth(index))
     }
 
     fn nth(&mut self, index: usize) -> Option<&'a Pod> {
-        self.indexes.nth(index).map(|index| self.all.at(index))
+        self.indexes.nth(index).map(|index| self.all.nth(index))
     }
 
     fn size_hint(&self) -> (usize, Option<usize>) {
@@ -144,8 +150,12 @@ impl Listing<Pod> {
         Pods { all: self, indexes }
     }
 
-    /// A pod by its index in [`Listing::seen`].
-    pub fn at(&self, index: usize) -> &Pod {
+    /// A pod by its id.
+    pub fn at(&self, pod: PodId) -> &Pod {
+        self.nth(pod.into())
+    }
+
+    fn nth(&self, index: usize) -> &Pod {
         self.later.at(index).unwrap_or_else(|| &self.read.items[index])
     }
 
@@ -167,18 +177,18 @@ impl Listing<Pod> {
 
     /// A pod by namespace and name among what was read.
     pub fn find(&self, namespace: &str, name: &str) -> Option<&Pod> {
-        self.place(namespace, name).map(|place| self.at(place))
+        self.place(namespace, name).map(|pod| self.at(pod))
     }
 
-    /// The index of a pod in [`Listing::seen`].
-    pub fn place(&self, namespace: &str, name: &str) -> Option<usize> {
+    /// The id of a pod.
+    pub fn place(&self, namespace: &str, name: &str) -> Option<PodId> {
         let items = &self.read.items;
         let place = match items.binary_search_by(|pod| key(pod).cmp(&(namespace, name))) {
             Ok(index) => index,
             // One that took the place of another has a name that comes right after.
             Err(after) => after.checked_sub(1)?,
         };
-        (key(self.at(place)) == (namespace, name)).then_some(place)
+        (key(self.nth(place)) == (namespace, name)).then_some(place.into())
     }
 
     /// The pods bound to a node.
@@ -194,12 +204,12 @@ impl Listing<Pod> {
 
     /// The pods bound to a node among what was read.
     pub fn seen_on<'a>(&'a self, node: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
-        self.places_on(node).map(|place| self.at(place))
+        self.places_on(node).map(|pod| self.at(pod))
     }
 
-    /// Their indexes in [`Listing::seen`].
-    pub fn places_on<'a>(&'a self, node: &str) -> impl Iterator<Item = usize> + use<'a> {
-        self.indexes_on(node).iter().map(|index| *index as usize)
+    /// Their ids.
+    pub fn places_on<'a>(&'a self, node: &str) -> impl Iterator<Item = PodId> + use<'a> {
+        self.indexes_on(node).iter().map(|index| PodId::from(*index as usize))
     }
 
     fn indexes_on(&self, node: &str) -> &[u32] {
@@ -246,16 +256,17 @@ impl Listing<Pod> {
     /// `None` where all pods were put in order anew.
     pub fn exchange(
         &mut self,
-        gone: impl IntoIterator<Item = usize>,
-        new: Vec<(usize, Pod)>,
-    ) -> Option<BTreeSet<usize>> {
-        let mut empty: BTreeSet<usize> = gone.into_iter().collect();
+        gone: impl IntoIterator<Item = PodId>,
+        new: Vec<(PodId, Pod)>,
+    ) -> Option<BTreeSet<PodId>> {
+        let mut empty: BTreeSet<usize> = gone.into_iter().map(usize::from).collect();
         let mut others: BTreeMap<usize, Pod> = BTreeMap::new();
         let mut more = Vec::new();
         for (place, pod) in new {
+            let place = usize::from(place);
             let next = self.read.items.get(place + 1);
             let in_order = || next.is_none_or(|next| key(&pod) < key(next));
-            match empty.contains(&place) && in_order() || key(self.at(place)) == key(&pod) {
+            match empty.contains(&place) && in_order() || key(self.nth(place)) == key(&pod) {
                 true => {
                     empty.remove(&place);
                     others.insert(place, pod);
@@ -263,7 +274,7 @@ impl Listing<Pod> {
                 false => more.push(pod),
             }
         }
-        let places = others.keys().copied().collect();
+        let places = others.keys().copied().map(PodId::from).collect();
         let in_place = empty.is_empty() && more.is_empty();
         self.take_places(others);
         if !in_place {
@@ -278,7 +289,7 @@ impl Listing<Pod> {
         // For each node that some leave or come to: whether some leave it, and those that come.
         let mut nodes: HashMap<Shared<String>, (bool, Vec<u32>)> = HashMap::default();
         for (place, pod) in &others {
-            nodes.entry(self.at(*place).node_name.clone()).or_default().0 = true;
+            nodes.entry(self.nth(*place).node_name.clone()).or_default().0 = true;
             nodes.entry(pod.node_name.clone()).or_default().1.extend(u32::try_from(*place));
         }
         nodes.remove("");
@@ -324,8 +335,12 @@ mod tests {
     fn a_replacement_takes_the_place_of_its_pod() {
         let first = listing([pod("a", 1), pod("a-b", 1), pod("web-0", 2), pod("x", 0)]);
         let mut next = first.clone();
-        let new = vec![(0, pod("a+", 2)), (2, pod("web-0", 1)), (3, pod("x", 2))];
-        assert_eq!(next.exchange([0, 2], new), Some(BTreeSet::from([0, 2, 3])));
+        let new =
+            vec![(0.into(), pod("a+", 2)), (2.into(), pod("web-0", 1)), (3.into(), pod("x", 2))];
+        assert_eq!(
+            next.exchange([0, 2].map(PodId::from), new),
+            Some(BTreeSet::from([0, 2, 3].map(PodId::from)))
+        );
         assert_eq!(names(next.seen()), ["a+", "a-b", "web-0", "x"]);
         assert_eq!(
             (names(next.seen_on("1")), names(next.seen_on("2"))),
@@ -333,7 +348,7 @@ mod tests {
         );
         assert!(next.find("n", "a").is_none() && next.find("n", "a+").is_some());
         // Nobody takes the place of the one, and that of the other is not empty.
-        assert_eq!(next.exchange([1], vec![(2, pod("web-0+", 2))]), None);
+        assert_eq!(next.exchange([1.into()], vec![(2.into(), pod("web-0+", 2))]), None);
         assert_eq!(names(next.seen()), ["a+", "web-0", "web-0+", "x"]);
         assert_eq!(names(next.seen_on("2")), ["a+", "web-0+", "x"]);
         assert_eq!(names(first.seen_on("1")), ["a", "a-b"]);
@@ -350,7 +365,7 @@ mod tests {
             let mut changed = listing(pods.iter().map(|(name, node)| pod(name, *node)));
             for (drained, to) in drains {
                 let gone: Vec<String> = pods.iter().filter(|(_, node)| **node == drained).map(|(name, _)| name.clone()).collect();
-                let places: Vec<usize> = gone.iter().map(|name| changed.place("n", name).unwrap()).collect();
+                let places: Vec<PodId> = gone.iter().map(|name| changed.place("n", name).unwrap()).collect();
                 pods.retain(|name, _| !gone.contains(name));
                 let new: Vec<(String, u8)> = gone.iter().map(|name| format!("{name}+")).zip(to).collect();
                 let others = places.iter().zip(&new).map(|(place, (name, to))| (*place, pod(name, *to)));

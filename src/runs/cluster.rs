@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::cluster::ids::PodId;
 use crate::cluster::objects::{Condition, CsiNode, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
 
@@ -55,7 +56,7 @@ pub fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]) -> St
     let everywhere = |pod: &&Pod| {
         pod.mirror() || pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet")
     };
-    let pods: Vec<(usize, Pod)> = snapshot
+    let pods: Vec<(PodId, Pod)> = snapshot
         .pods
         .seen_on(&old.metadata.name)
         .filter(everywhere)
@@ -63,7 +64,7 @@ pub fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]) -> St
             let mut pod = pod.clone();
             pod.metadata.name = format!("{}-{name}", pod.metadata.name);
             pod.node_name = name.clone().into();
-            (0, pod)
+            (PodId::default(), pod)
         })
         .collect();
     if !pods.is_empty() {
@@ -97,7 +98,7 @@ pub fn mark_leaving(snapshot: &mut Snapshot, names: &[String]) {
 
 /// Takes nodes out, with what is left on them.
 pub fn remove(snapshot: &mut Snapshot, names: &[String]) {
-    let gone: Vec<usize> =
+    let gone: Vec<PodId> =
         names.iter().flat_map(|name| snapshot.pods.places_on(name).collect::<Vec<_>>()).collect();
     if !gone.is_empty() {
         snapshot.objects.pods.exchange(gone, Vec::new());

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use foldhash::HashMap;
 
+use crate::cluster::ids::PodId;
 use crate::cluster::objects::{
     ContainerPort, Lease, Pod, PodDisruptionBudget, Service, ServicePort,
 };
@@ -30,15 +31,14 @@ pub struct Before<'a> {
     /// Where the control plane runs: no drain moves any of it.
     pub control_plane: Rc<Result<ControlPlane<'a>, NotRead>>,
     leases: Rc<OnceCell<ByHolder>>,
-    unbound: Rc<OnceCell<Vec<Vec<usize>>>>,
+    unbound: Rc<OnceCell<Vec<Vec<PodId>>>>,
     lowest_priority: Rc<OnceCell<i64>>,
     /// By namespace and name, the pods for which the scheduler found no node though one takes them
     /// by all that was read, with what it said.
     pub unexplained: Rc<BTreeMap<(String, String), String>>,
 }
 
-/// Indexes of pods.
-type Pods = Rc<Vec<usize>>;
+type Pods = Rc<Vec<PodId>>;
 
 /// The pods that one controller made, without those that are finished or terminating.
 #[derive(Clone, Debug)]
@@ -53,7 +53,7 @@ pub struct Made {
 #[derive(Clone, Copy, Debug)]
 pub struct Member {
     /// Its index.
-    pub index: usize,
+    pub index: PodId,
     /// Whether it is Ready.
     pub ready: bool,
     /// Whether it has a node.
@@ -70,7 +70,7 @@ struct Members {
 }
 
 impl Member {
-    fn new(index: usize, pod: &Pod) -> Self {
+    fn new(index: PodId, pod: &Pod) -> Self {
         Self { index, ready: pod.ready(), bound: pod.node().is_some() }
     }
 }
@@ -92,7 +92,7 @@ impl<'a> Before<'a> {
 
     /// The cluster that follows this one, where the pods with these indexes are others, and nothing
     /// else is.
-    pub fn follow(&mut self, snapshot: &'a Snapshot, pods: &BTreeSet<usize>) {
+    pub fn follow(&mut self, snapshot: &'a Snapshot, pods: &BTreeSet<PodId>) {
         let members = Rc::make_mut(&mut self.members).get_mut();
         for pod in pods {
             let (old, new) = (self.placement.snapshot().pods.at(*pod), snapshot.pods.at(*pod));
@@ -121,7 +121,7 @@ impl<'a> Before<'a> {
     }
 
     /// A pod by its index.
-    pub fn pod(&self, pod: usize) -> &'a Pod {
+    pub fn pod(&self, pod: PodId) -> &'a Pod {
         self.snapshot().pods.at(pod)
     }
 
@@ -160,7 +160,7 @@ impl<'a> Before<'a> {
         workloads.into_iter().map(|(key, made)| (key, Rc::new(made))).collect()
     }
 
-    /// Indexes of the pods under a budget that were read, and whether another budget selects one of
+    /// The pods under a budget that were read, and whether another budget selects one of
     /// them too.
     pub fn under(&self, budget: &PodDisruptionBudget) -> (Pods, bool) {
         let mut members = self.members(&budget.metadata.namespace);
@@ -170,16 +170,16 @@ impl<'a> Before<'a> {
 
     fn selected(&self, budget: &PodDisruptionBudget) -> (Pods, bool) {
         let namespace = &budget.metadata.namespace;
-        let selects = |budget, pod: &usize| eviction::selects(budget, self.pod(*pod));
+        let selects = |budget, pod: &PodId| eviction::selects(budget, self.pod(*pod));
         let pods = self.in_namespace(namespace).filter(|pod| selects(budget, pod));
-        let pods: Vec<usize> = pods.collect();
+        let pods: Vec<PodId> = pods.collect();
         let budgets = self.snapshot().budgets.in_namespace(namespace).unwrap_or_default();
         let mut others = budgets.iter().filter(|other| other.metadata.name != budget.metadata.name);
         let shared = others.any(|other| pods.iter().any(|pod| selects(other, pod)));
         (Rc::new(pods), shared)
     }
 
-    /// Indexes of the pods that answer behind a Service's port, among those that were read.
+    /// The pods that answer behind a Service's port, among those that were read.
     pub fn answering(&self, route: &PodRoute<'a>) -> Pods {
         let namespace = &route.service().metadata.namespace;
         let answers = || self.in_namespace(namespace).filter(|pod| route.answers(self.pod(*pod)));
@@ -188,9 +188,9 @@ impl<'a> Before<'a> {
         members.routes.entry(place).or_insert_with(|| Rc::new(answers().collect())).clone()
     }
 
-    /// Indexes of the pods that wait for a scheduler, those of one controller together.
-    pub fn unbound(&self) -> &[Vec<usize>] {
-        self.unbound.get_or_init(|| pending::unbound(&self.snapshot().pods.seen()))
+    /// The pods that wait for a scheduler, those of one controller together.
+    pub fn unbound(&self) -> &[Vec<PodId>] {
+        self.unbound.get_or_init(|| pending::unbound(&self.snapshot().pods))
     }
 
     /// The lowest priority of a pod that has a node: who has no higher one preempts nobody.
@@ -212,15 +212,15 @@ impl<'a> Before<'a> {
         by_holder.of(self.snapshot(), pods).into_iter().map(|index| &leases[index])
     }
 
-    fn in_namespace(&self, namespace: &str) -> std::ops::Range<usize> {
-        self.snapshot().pods.range(namespace)
+    fn in_namespace(&self, namespace: &str) -> impl Iterator<Item = PodId> + use<> {
+        self.snapshot().pods.seen_in(namespace).ids()
     }
 }
 
 fn unexplained(placement: &Placement<'_>) -> BTreeMap<(String, String), String> {
-    let pods = placement.snapshot().pods.seen();
+    let pods = &placement.snapshot().pods;
     let mut found = BTreeMap::new();
-    for alike in pending::unbound(&pods) {
+    for alike in pending::unbound(pods) {
         let refused = alike.iter().filter_map(|index| {
             let pod = pods.at(*index);
             let mut conditions = pod.status.conditions.iter();

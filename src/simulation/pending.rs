@@ -5,9 +5,9 @@
 //! replacement needs. Where they go is not played: a replacement that they can keep from every node
 //! is undecided.
 
-use crate::cluster::ids::NodeId;
+use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{Pod, PodSpec};
-use crate::cluster::pods::Pods;
+use crate::cluster::snapshot::Listing;
 use crate::kubernetes::scheduling::load::Load;
 use crate::kubernetes::scheduling::{
     self, Decision, Incoming, NodeSet, Occupant, Placement, Prepared,
@@ -32,17 +32,17 @@ pub struct PendingRival<'a> {
     indifferent: bool,
 }
 
-/// Indexes of the pods that wait for a scheduler, those of one controller together.
-pub(super) fn unbound(pods: &Pods<'_>) -> Vec<Vec<usize>> {
+/// The pods that wait for a scheduler, those of one controller together.
+pub(super) fn unbound(pods: &Listing<Pod>) -> Vec<Vec<PodId>> {
     let waits = |pod: &Pod| {
         pod.node().is_none()
             && !pod.finished()
             && !pod.metadata.terminating()
             && !scheduling::gated(&pod.spec)
     };
-    let mut kinds: Vec<Vec<usize>> = Vec::new();
-    for (index, pod) in pods.iter().enumerate().filter(|(_, pod)| waits(pod)) {
-        let same = |other: &usize| same_controller(pod, pods.at(*other));
+    let mut kinds: Vec<Vec<PodId>> = Vec::new();
+    for (index, pod) in pods.seen().ids().zip(pods.seen()).filter(|(_, pod)| waits(pod)) {
+        let same = |other: &PodId| same_controller(pod, pods.at(*other));
         match kinds.last_mut() {
             Some(kind) if kind.first().is_some_and(same) => kind.push(index),
             _ => kinds.push(vec![index]),
@@ -106,7 +106,7 @@ fn plays(model: &Model<'_>, pod: &Pod) -> bool {
 
 impl<'a> PendingRival<'a> {
     /// Pods with these indexes, which are alike; `None` where they take part, or find no node.
-    fn new(model: &Model<'a>, placement: &Placement<'a>, kind: &[usize]) -> Option<Self> {
+    fn new(model: &Model<'a>, placement: &Placement<'a>, kind: &[PodId]) -> Option<Self> {
         let pod =
             kind.iter().map(|index| model.before.pod(*index)).find(|pod| !plays(model, pod))?;
         let incoming = Incoming::of(pod);

@@ -4,7 +4,7 @@ use std::cell::OnceCell;
 
 use typed_arena::Arena;
 
-use crate::cluster::ids::NodeId;
+use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{Condition, Node, Pod, PodStatus, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
@@ -23,10 +23,10 @@ pub struct Changes {
     /// Nodes that are schedulable again.
     nodes: Vec<Node>,
     /// Indexes of pods that are gone.
-    gone: Vec<usize>,
+    gone: Vec<PodId>,
     /// Replacements, and pods that found a node, each with the index of the one whose place it
     /// takes.
-    pods: Vec<(usize, Pod)>,
+    pods: Vec<(PodId, Pod)>,
 }
 
 impl Changes {

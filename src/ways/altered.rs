@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use typed_arena::Arena;
 
+use crate::cluster::ids::PodId;
 use crate::cluster::objects::{Condition, IntOrPercent, Node, Pod, PodDisruptionBudget, PodStatus};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::disruption::{self, Counted, Status};
@@ -117,7 +118,7 @@ impl<'a> Clusters<'a> {
                         let (namespace, name) = pod.key();
                         (change.clone(), (namespace.to_owned(), name.to_owned()))
                     }));
-                    pods.extend(made.into_iter().map(|pod| (0, pod)));
+                    pods.extend(made.into_iter().map(|pod| (PodId::default(), pod)));
                 }
                 Change::Suspend((namespace, name)) => {
                     let Some(mut job) = snapshot.jobs.find(namespace, name).cloned() else {
@@ -126,13 +127,14 @@ impl<'a> Clusters<'a> {
                     admitted::job_update(self.base, &job).map_err(|why| (change.clone(), why))?;
                     job.spec.suspend = true;
                     snapshot.objects.jobs.exchange(vec![job]);
-                    let of_job = |index: &usize| {
+                    let of_job = |index: &PodId| {
                         let pod = snapshot.pods.at(*index);
                         let owner = pod.metadata.controller();
                         !pod.finished()
                             && owner.is_some_and(|owner| owner.kind == "Job" && owner.name == *name)
                     };
-                    let ended: Vec<usize> = snapshot.pods.range(namespace).filter(of_job).collect();
+                    let ended: Vec<PodId> =
+                        snapshot.pods.seen_in(namespace).ids().filter(of_job).collect();
                     for pod in &ended {
                         admitted::end(self.base, snapshot.pods.at(*pod))
                             .map_err(|why| (change.clone(), why))?;
@@ -154,7 +156,7 @@ impl<'a> Clusters<'a> {
 pub fn strangers_placed<'a>(mut before: Before<'a>, arena: &'a Arena<Snapshot>) -> Before<'a> {
     for _ in 0..STRANGERS {
         let snapshot = before.snapshot();
-        let mut pods = (0..snapshot.pods.seen().len()).map(|at| (at, snapshot.pods.at(at)));
+        let mut pods = snapshot.pods.seen().ids().map(|at| (at, snapshot.pods.at(at)));
         let placed = pods.find_map(|(at, pod)| Some((at, bound(&before, pod)?)));
         let Some(placed) = placed else { break };
         let mut next = snapshot.clone();

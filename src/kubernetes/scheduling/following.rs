@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::cluster::ids::NodeId;
+use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
 
@@ -14,7 +14,7 @@ use super::{NodeSet, Placement};
 impl<'a> Placement<'a> {
     /// The placement of a later snapshot, as read. It differs from this one's by the pods with
     /// these indexes, and in nothing else that a placement knows.
-    pub fn follow(&mut self, snapshot: &'a Snapshot, pods: &BTreeSet<usize>) {
+    pub fn follow(&mut self, snapshot: &'a Snapshot, pods: &BTreeSet<PodId>) {
         let before = self.snapshot;
         let mut left = NodeSet::default();
         let mut joined: BTreeMap<NodeId, Vec<&'a Pod>> = BTreeMap::new();
@@ -62,7 +62,7 @@ impl<'a> Placement<'a> {
             if old.metadata.labels != new.metadata.labels {
                 read.remove(&*new.metadata.namespace);
             } else if let Some(read) = read.get_mut(&*new.metadata.namespace) {
-                read.nodes[*pod - read.first] = home;
+                read.nodes[usize::from(*pod) - read.first] = home;
             }
         }
         first.renewed.push(nodes);
@@ -122,6 +122,7 @@ mod tests {
                     decide(&placement, pod);
                 }
                 let place = moved % pods.len();
+                let place = PodId::from(place);
                 let old = snapshot.pods.at(place);
                 let mut new = old.clone();
                 new.node_name = names[to].to_owned().into();

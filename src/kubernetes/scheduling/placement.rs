@@ -365,7 +365,7 @@ impl<'a> Placement<'a> {
         }
         indexes.sort_unstable();
         indexes.dedup();
-        let pods = indexes.into_iter().map(|index| self.snapshot.pods.at(index));
+        let pods = indexes.into_iter().map(|index| self.snapshot.pods.at(index.into()));
         let first = pods.filter(|pod| !pod.finished()).filter_map(|pod| {
             let node = self.index(pod.node()?).filter(|node| self.unmoved(*node, pod))?;
             Some((node, Occupant::of(pod)))
@@ -384,8 +384,9 @@ impl<'a> Placement<'a> {
                     continue;
                 };
                 let changed = self.change_of(node);
-                if changed.is_none_or(|state| state.has(self.snapshot.pods.at(read.first + place)))
-                {
+                if changed.is_none_or(|state| {
+                    state.has(self.snapshot.pods.at((read.first + place).into()))
+                }) {
                     nodes.push(node);
                 }
             }

@@ -15,7 +15,7 @@ pub use pod_templates::{Effort, PodTemplates};
 use std::collections::BTreeSet;
 
 use crate::cluster::answers::Denied;
-use crate::cluster::ids::NodeId;
+use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{ApiService, CustomResourceDefinition, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::findings::gap::Gap;
@@ -48,7 +48,7 @@ pub struct Candidate<'a> {
     /// The pod.
     pub pod: &'a Pod,
     /// Its index.
-    pub index: usize,
+    pub index: PodId,
     /// Which turn its node has; none at all where it may only be preempted.
     pub turn: usize,
     /// Its node, as an index of the placement.
@@ -263,7 +263,7 @@ pub struct Waiting<'a> {
     /// The pod.
     pub pod: &'a Pod,
     /// Its index.
-    pub index: usize,
+    pub index: PodId,
     /// Its controller.
     pub controller: ControllerId,
 }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::ids::NodeId;
+use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{Pod, PodSpec, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Scope;
@@ -78,7 +78,7 @@ impl<'a> Model<'a> {
     }
 
     /// A pod that may only be preempted.
-    pub(super) fn candidate(&self, index: usize, node: NodeId) -> Candidate<'a> {
+    pub(super) fn candidate(&self, index: PodId, node: NodeId) -> Candidate<'a> {
         let pod = self.before.pod(index);
         Candidate {
             pod,

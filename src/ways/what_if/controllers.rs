@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use typed_arena::Arena;
 
 use crate::checks;
+use crate::cluster::ids::PodId;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{OwnerReference, Pod, PodTemplate, ReplicaSet};
 use crate::cluster::shared::Shared;
@@ -127,8 +128,7 @@ fn set_replicas(new: &mut Snapshot, key: &WorkloadKey, replicas: i64) {
 
 fn drop_pods_of_missing_nodes(new: &mut Snapshot) {
     let orphaned = |pod: &Pod| pod.node().is_some_and(|node| new.nodes.find("", node).is_none());
-    let gone: Vec<usize> =
-        (0..new.pods.seen().len()).filter(|at| orphaned(new.pods.at(*at))).collect();
+    let gone: Vec<PodId> = new.pods.seen().ids().filter(|at| orphaned(new.pods.at(*at))).collect();
     if !gone.is_empty() && !new.nodes.seen().is_empty() {
         new.objects.pods.exchange(gone, Vec::new());
     }
@@ -160,12 +160,12 @@ fn run_as_many_as_desired(
             scaler.metadata.name
         ));
     }
-    let of_workload = |snapshot: &Snapshot| -> Vec<usize> {
-        let is_one = |at: &usize| {
+    let of_workload = |snapshot: &Snapshot| -> Vec<PodId> {
+        let is_one = |at: &PodId| {
             let pod = snapshot.pods.at(*at);
             replica_set::active(pod) && workloads::key(old, pod).as_ref() == Some(key)
         };
-        snapshot.pods.range(&key.namespace).filter(is_one).collect()
+        snapshot.pods.seen_in(&key.namespace).ids().filter(is_one).collect()
     };
     let now = of_workload(new);
     let Some(template) = replicas::template(new, key).cloned() else {
@@ -174,11 +174,11 @@ fn run_as_many_as_desired(
     };
     let rolled = replicas::template(old, key).is_none_or(|old| *old != template);
     let model = of_workload(old).first().map(|at| old.pods.at(*at).clone()).filter(|_| !rolled);
-    let kept: Vec<usize> = match rolled {
+    let kept: Vec<PodId> = match rolled {
         true => Vec::new(),
         false => kept(new, key, &now, desired(new, key)),
     };
-    let gone: Vec<usize> = now.iter().copied().filter(|at| !kept.contains(at)).collect();
+    let gone: Vec<PodId> = now.iter().copied().filter(|at| !kept.contains(at)).collect();
     let owner = owner(new, key, &template, model.as_ref());
     let taken: BTreeSet<&str> =
         kept.iter().map(|at| new.pods.at(*at).metadata.name.as_str()).collect();
@@ -207,9 +207,9 @@ fn run_as_many_as_desired(
 /// The pods that a controller keeps of more than it wants: a StatefulSet the lowest ordinals,
 /// others those that run, are Ready, and share their node with fewest of their kind
 /// (`pkg/controller/controller_utils.go`, `ActivePodsWithRanks`).
-fn kept(new: &Snapshot, key: &WorkloadKey, now: &[usize], desired: i64) -> Vec<usize> {
+fn kept(new: &Snapshot, key: &WorkloadKey, now: &[PodId], desired: i64) -> Vec<PodId> {
     let mut on_node: BTreeMap<&str, usize> = BTreeMap::new();
-    let mut ranked: Vec<(bool, bool, usize, i64, usize)> = Vec::new();
+    let mut ranked: Vec<(bool, bool, usize, i64, PodId)> = Vec::new();
     for at in now {
         let pod = new.pods.at(*at);
         let before = on_node.entry(pod.node().unwrap_or_default()).or_default();
