@@ -340,8 +340,8 @@ fn start<'a>(model: &Model<'a>, chooser: &mut Chooser) -> State<'a> {
         !budget.budget.status.disrupted_pods.is_empty() || !budget.starting.is_empty()
     });
     let others_act = !(unfamiliar || disrupted) || !chooser.either();
-    let lingers = lingers(model, chooser);
-    let mut state = State::new(model, others_act, lingers);
+    let termination_grace = termination_grace(model, chooser);
+    let mut state = State::new(model, others_act, termination_grace);
     let denied = |candidate: &Candidate<'_>| {
         candidate.denied.is_some()
             || candidate.moved_by.is_some_and(|(_, webhook)| !webhook.retried())
@@ -366,7 +366,7 @@ fn start<'a>(model: &Model<'a>, chooser: &mut Chooser) -> State<'a> {
 }
 
 /// How long the last backends of webhooks still answer.
-fn lingers(model: &Model<'_>, chooser: &mut Chooser) -> TerminationGrace {
+fn termination_grace(model: &Model<'_>, chooser: &mut Chooser) -> TerminationGrace {
     if !model.last_backends_make_way() {
         return TerminationGrace::No;
     }

@@ -120,17 +120,17 @@ fn kueue_may_still_let_a_pod_go_while_both_end() {
         assert!(model.last_backends_make_way());
         let index = |name: &str| named(model, name);
         let (kueue, web) = (index("kueue-1"), index("web-1"));
-        for (end, lingers, goes) in [
+        for (end, termination_grace, goes) in [
             (PodFate::Terminating(1), TerminationGrace::UntilCreated, true),
             (PodFate::Terminating(1), TerminationGrace::No, false),
             (PodFate::Terminating(0), TerminationGrace::UntilBound, false),
             (PodFate::Gone(1), TerminationGrace::UntilBound, false),
         ] {
-            let mut state = State::new(model, false, lingers);
+            let mut state = State::new(model, false, termination_grace);
             state.round = 1;
             state.fates[kueue] = end;
             let blocker = DeletionBlocker::Kueue { worker: false };
-            assert_eq!(state.lets_go(model, web, &blocker), goes, "{lingers:?}");
+            assert_eq!(state.lets_go(model, web, &blocker), goes, "{termination_grace:?}");
             assert!(!state.lets_go(model, web, &DeletionBlocker::Kueue { worker: true }));
         }
     });

@@ -183,7 +183,7 @@ pub struct State<'a> {
     /// that somebody was about to delete left alone.
     pub others_act: bool,
     /// How long a terminating backend still answers.
-    pub lingers: TerminationGrace,
+    pub termination_grace: TerminationGrace,
     /// The controllers under quotas, in the order in which their replacements are made.
     pub order: Vec<ControllerId>,
     /// Whether replacements were put where the scheduler's scores would not have them.
@@ -210,7 +210,7 @@ impl<'a> State<'a> {
     }
 
     /// The moment before the drain, with the cordons in place.
-    pub fn new(model: &Model<'a>, others_act: bool, lingers: TerminationGrace) -> Self {
+    pub fn new(model: &Model<'a>, others_act: bool, termination_grace: TerminationGrace) -> Self {
         let low = |count| Low { certain: count, possible: count };
         let mut state = Self {
             placement: model.placement.clone(),
@@ -240,7 +240,7 @@ impl<'a> State<'a> {
             backend_lows: model.backends.map(|backend| low(backend.before())),
             ended: Vec::new(),
             others_act,
-            lingers,
+            termination_grace,
             order: Vec::new(),
             unusual: false,
             preempted: BTreeSet::new(),
@@ -359,7 +359,9 @@ impl<'a> State<'a> {
         let answers = |index: CandidateId| {
             model.hooks.ids().any(|hook| answering(model, hook).contains(&index))
         };
-        if self.lingers != TerminationGrace::No && going.iter().any(|(index, _)| !answers(*index)) {
+        if self.termination_grace != TerminationGrace::No
+            && going.iter().any(|(index, _)| !answers(*index))
+        {
             going.retain(|(index, _)| !answers(*index));
         }
         let held = held.into_iter().map(|(index, _)| index);

@@ -81,7 +81,7 @@ impl<'a> State<'a> {
     /// Whether the API server lets replacements of a controller have their nodes now.
     pub fn admits_binding(&self, model: &Model<'a>, controller: ControllerId) -> bool {
         let binding = &model.controllers[controller].binding;
-        match self.lingers {
+        match self.termination_grace {
             TerminationGrace::UntilCreated => self.admits(model, binding),
             TerminationGrace::No | TerminationGrace::UntilBound => {
                 self.admits_at_once(model, binding)
@@ -97,7 +97,7 @@ impl<'a> State<'a> {
     /// Whether one of these pods ends in this round and may still be at work.
     pub(super) fn ends_now(&self, candidates: &[CandidateId]) -> bool {
         let ends = |candidate: &CandidateId| matches!(self.fates[*candidate], PodFate::Terminating(round) if round == self.round);
-        self.lingers != TerminationGrace::No && candidates.iter().any(ends)
+        self.termination_grace != TerminationGrace::No && candidates.iter().any(ends)
     }
 
     /// Whether the kubelet can report the end of a pod: a pod of the same round may end before the
