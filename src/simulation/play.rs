@@ -91,7 +91,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
                 }
                 let moved = self.moved_by_operators(state);
                 if !moved.is_empty() {
-                    state.made_room.extend(&moved.accepted);
+                    state.unblocked_by_operator.extend(&moved.accepted);
                     self.round(state, &moved);
                     continue;
                 }

@@ -114,7 +114,10 @@ fn waits_for_operators(traces: &[Trace<'_>], turn: Option<usize>) -> bool {
         turn.is_none_or(|turn| trace.model.candidates[index].turn == turn)
     };
     let waits = |trace: &Trace<'_>| {
-        trace.final_states.iter().any(|end| end.made_room.iter().any(|index| mine(trace, *index)))
+        trace
+            .final_states
+            .iter()
+            .any(|end| end.unblocked_by_operator.iter().any(|index| mine(trace, *index)))
     };
     traces.iter().any(waits)
 }

@@ -49,8 +49,8 @@ pub fn one_more(kubectl: &Kubectl, info: &OperatorInfo<'_>) -> Option<Remedy> {
 }
 
 /// Candidates that went on some path though their eviction was refused at first.
-fn made_room(trace: &Trace<'_>, index: CandidateId) -> bool {
-    trace.final_states.iter().any(|end| end.made_room.contains(&index))
+fn unblocked_by_operator(trace: &Trace<'_>, index: CandidateId) -> bool {
+    trace.final_states.iter().any(|end| end.unblocked_by_operator.contains(&index))
 }
 
 /// Budgets that hold a pod until their operator has made room.
@@ -61,8 +61,12 @@ pub fn lifted_budgets(context: &Context<'_>) -> Vec<Finding> {
 
 fn lifted_budget(context: &Context<'_>, entry: &Budget<'_>) -> Option<Finding> {
     let trace = context.trace;
-    let held: Vec<CandidateId> =
-        entry.candidates.iter().copied().filter(|index| made_room(trace, *index)).collect();
+    let held: Vec<CandidateId> = entry
+        .candidates
+        .iter()
+        .copied()
+        .filter(|index| unblocked_by_operator(trace, *index))
+        .collect();
     let first = &trace.model.candidates[*held.first()?];
     let guard = operators::of_budget(context.snapshot, entry.budget)?;
     let names = trace.model.names_of(&held);

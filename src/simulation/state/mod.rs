@@ -198,7 +198,7 @@ pub struct State<'a> {
     /// Whether pods do not become Ready that are made by a template that no pod has run.
     pub new_templates_fail: bool,
     /// Candidates that went though their eviction was refused, as their operator made room.
-    pub made_room: BTreeSet<CandidateId>,
+    pub unblocked_by_operator: BTreeSet<CandidateId>,
 }
 
 impl<'a> State<'a> {
@@ -247,7 +247,7 @@ impl<'a> State<'a> {
             operators_deny: false,
             judges_refuse: false,
             new_templates_fail: false,
-            made_room: BTreeSet::new(),
+            unblocked_by_operator: BTreeSet::new(),
         };
         for (turn, cordon) in model.cordons.iter().enumerate() {
             // kubectl only prints that a cordon failed.
