@@ -44,7 +44,7 @@ impl<'a> Load<'a> {
 
 /// For each resource, `None` being places for pods: what is left of it on each node, the least
 /// first.
-pub(super) type Scarcest = HashMap<Option<String>, Rc<BTreeSet<(Option<i128>, NodeId)>>>;
+pub(super) type NodesByFreeCapacity = HashMap<Option<String>, Rc<BTreeSet<(Option<i128>, NodeId)>>>;
 
 impl NodeState<'_> {
     /// What is left of a resource, or of places for pods; `None` where that cannot be told.

@@ -15,7 +15,7 @@ use crate::kubernetes::selectors::matches;
 use crate::kubernetes::versions::{TOLERATIONS_COMPARE, Version};
 
 use super::inter_pod_affinity::{AntiAffinityIndex, anti_affinity};
-use super::load::Scarcest;
+use super::load::NodesByFreeCapacity;
 use super::node_choice::NodeChoice;
 use super::node_state::{Claims, Known, NodeState, Occupant};
 use super::topology_spread::Eligibility;
@@ -53,7 +53,7 @@ pub(super) struct First<'a> {
     /// For each time they have changed, those that did.
     pub(super) renewed: Vec<NodeSet>,
     pub(super) known: Known<'a>,
-    pub(super) nodes_by_free_capacity: RefCell<Scarcest>,
+    pub(super) nodes_by_free_capacity: RefCell<NodesByFreeCapacity>,
     /// Whether the pods that were read are on them.
     pub(super) occupied: bool,
     pub(super) read: RefCell<HashMap<String, ReadPods>>,
