@@ -200,7 +200,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
             return removals;
         }
         for index in self.turn(state).filter(|index| state.fates[*index] == PodFate::Here) {
-            if !state.admits(self.model, &self.model.candidates[index].eviction) {
+            if !state.admits(self.model, &self.model.candidates[index].removal.eviction) {
                 removals.failed.push(index);
                 break;
             }
@@ -227,8 +227,8 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         let candidate = &self.model.candidates[index];
         let mut budgets = candidate.budgets.iter().map(|budget| &self.model.budgets[*budget]);
         budgets.any(|budget| budget.operator_unblocks)
-            || candidate.moved_by.is_some_and(|(_, webhook)| webhook.retried())
-            || candidate.denied.is_some_and(Denied::retried) && !state.operators_deny
+            || candidate.removal.moved_by.is_some_and(|(_, webhook)| webhook.retried())
+            || candidate.removal.denied.is_some_and(Denied::retried) && !state.operators_deny
     }
 
     /// What the eviction API accepts now.
@@ -237,17 +237,17 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         let mut costly: BTreeMap<BudgetId, Vec<CandidateId>> = BTreeMap::new();
         for index in self.turn(state).filter(|index| state.fates[*index] == PodFate::Here) {
             let candidate = &self.model.candidates[index];
-            let moved_by = candidate.moved_by.map(|(_, webhook)| webhook.retried());
+            let moved_by = candidate.removal.moved_by.map(|(_, webhook)| webhook.retried());
             if moved_by == Some(false) && state.operators_deny
-                || candidate.denied.is_some_and(|denied| !denied.retried())
-                || !state.admits(self.model, &candidate.eviction)
+                || candidate.removal.denied.is_some_and(|denied| !denied.retried())
+                || !state.admits(self.model, &candidate.removal.eviction)
             {
                 removals.failed.push(index);
                 continue;
             }
             // It is asked again and again.
             if moved_by == Some(true)
-                || candidate.denied.is_some()
+                || candidate.removal.denied.is_some()
                 || state.refused_by_judge(self.model, index)
             {
                 continue;

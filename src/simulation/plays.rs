@@ -343,12 +343,13 @@ fn start<'a>(model: &Model<'a>, chooser: &mut Chooser) -> State<'a> {
     let termination_grace = termination_grace(model, chooser);
     let mut state = State::new(model, others_act, termination_grace);
     let denied = |candidate: &Candidate<'_>| {
-        candidate.denied.is_some()
-            || candidate.moved_by.is_some_and(|(_, webhook)| !webhook.retried())
+        candidate.removal.denied.is_some()
+            || candidate.removal.moved_by.is_some_and(|(_, webhook)| !webhook.retried())
     };
     state.operators_deny = model.candidates.iter().any(denied) && chooser.either();
     state.judges_refuse =
-        model.candidates.iter().any(|candidate| candidate.judged_by.is_some()) && chooser.either();
+        model.candidates.iter().any(|candidate| candidate.removal.judged_by.is_some())
+            && chooser.either();
     state.new_templates_fail =
         model.controllers.iter().any(|controller| controller.untried) && chooser.either();
     // Who is made first matters where a quota has no room for all.
@@ -371,7 +372,8 @@ fn termination_grace(model: &Model<'_>, chooser: &mut Chooser) -> TerminationGra
         return TerminationGrace::No;
     }
     let asked_twice = |controller: &Controller<'_>| {
-        !controller.creation.webhooks.is_empty() && !controller.binding.webhooks.is_empty()
+        !controller.start.creation.webhooks.is_empty()
+            && !controller.start.binding.webhooks.is_empty()
     };
     let ways = [TerminationGrace::No, TerminationGrace::UntilBound, TerminationGrace::UntilCreated];
     ways[chooser.pick(if model.controllers.iter().any(asked_twice) { 3 } else { 2 })]

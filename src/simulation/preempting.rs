@@ -150,7 +150,7 @@ impl<'a> Play<'_, 'a, '_> {
     fn is_kept(&self, state: &State<'a>, victim: &Victim) -> bool {
         match victim {
             Victim::Candidate(victim) => {
-                !state.admits(self.model, &self.model.candidates[*victim].eviction)
+                !state.admits(self.model, &self.model.candidates[*victim].removal.eviction)
             }
             Victim::Replacement(_) => false,
         }

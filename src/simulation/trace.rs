@@ -250,7 +250,7 @@ impl<'a> Trace<'a> {
         };
         if !end.admits(
             &self.model,
-            &self.model.controllers[end.replacements[index].controller].binding,
+            &self.model.controllers[end.replacements[index].controller].start.binding,
         ) {
             return false;
         }

@@ -17,7 +17,9 @@ pub fn denied_evictions(context: &Context<'_>) -> Vec<Finding> {
     let mut groups: BTreeMap<(u16, &str), Vec<CandidateId>> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
         // Of the webhooks of operators that are known, more is told elsewhere.
-        if let Some(denied) = candidate.denied.filter(|_| candidate.moved_by.is_none()) {
+        if let Some(denied) =
+            candidate.removal.denied.filter(|_| candidate.removal.moved_by.is_none())
+        {
             groups.entry((denied.status, &denied.message)).or_default().push(index);
         }
     }

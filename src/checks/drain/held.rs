@@ -54,8 +54,8 @@ fn held_pod(
     let end = trace.final_states.iter().find(|end| stays_terminating(trace, end, index))?;
     let mut deletion_blockers = candidate.deletion_blockers.iter();
     let blocker = deletion_blockers.find(|blocker| !end.lets_go(&trace.model, index, blocker))?;
-    let down = Unanswered::new(trace, end, &candidate.update);
-    let deleting = Unanswered::new(trace, end, &candidate.end);
+    let down = Unanswered::new(trace, end, &candidate.removal.update);
+    let deleting = Unanswered::new(trace, end, &candidate.removal.end);
     let (code, why, remedy) = why_held(context, blocker, &down, &deleting)?;
     let look = get(context, candidate, "jsonpath={.metadata.finalizers}");
     let command = remedy.command.clone().unwrap_or(look);
@@ -200,16 +200,17 @@ fn released_late(
     }) {
         return None;
     }
-    let hook = candidate.update.webhooks.iter().map(|(hook, _)| &trace.model.hooks[*hook]).find(
-        |hook| {
-            hook.backend.is_some_and(|backend| {
-                trace.final_states.iter().any(|end| {
-                    end.backend_lows[backend].certain == 0
-                        && matches!(end.fates[index], PodFate::Gone(_))
+    let hook =
+        candidate.removal.update.webhooks.iter().map(|(hook, _)| &trace.model.hooks[*hook]).find(
+            |hook| {
+                hook.backend.is_some_and(|backend| {
+                    trace.final_states.iter().any(|end| {
+                        end.backend_lows[backend].certain == 0
+                            && matches!(end.fates[index], PodFate::Gone(_))
+                    })
                 })
-            })
-        },
-    )?;
+            },
+        )?;
     let name = pod_name(candidate);
     Some(
         finding(

@@ -14,7 +14,7 @@ pub fn judged_evictions(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut groups: BTreeMap<WebhookId, Vec<CandidateId>> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
-        if let Some(hook) = candidate.judged_by.filter(|_| trace.model.removed(candidate)) {
+        if let Some(hook) = candidate.removal.judged_by.filter(|_| trace.model.removed(candidate)) {
             groups.entry(hook).or_default().push(index);
         }
     }

@@ -108,7 +108,7 @@ pub fn refusing_webhooks(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut groups: BTreeMap<&str, Vec<CandidateId>> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
-        if let Some((operator, _)) = candidate.moved_by
+        if let Some((operator, _)) = candidate.removal.moved_by
             && trace.model.removed(candidate)
         {
             groups.entry(operator.name).or_default().push(index);
@@ -120,7 +120,7 @@ pub fn refusing_webhooks(context: &Context<'_>) -> Vec<Finding> {
 fn refusing_webhook(context: &Context<'_>, pods: &[CandidateId]) -> Option<Finding> {
     let trace = context.trace;
     let first = &trace.model.candidates[pods[0]];
-    let (operator, webhook) = first.moved_by?;
+    let (operator, webhook) = first.removal.moved_by?;
     let denied =
         trace.outcomes(|end| pods.iter().any(|pod| matches!(end.fates[*pod], PodFate::Failed(_))));
     let (severity, certainty) = match webhook.retried() {
@@ -143,7 +143,7 @@ fn refusing_webhook(context: &Context<'_>, pods: &[CandidateId]) -> Option<Findi
     )
     .on(node)
     .shown_by(vec![format!("{} {}", operator.name, webhook.does)]);
-    item.evidence.push(match first.denied {
+    item.evidence.push(match first.removal.denied {
         Some(denied) => format!("asked to try it, the API server says: {}", denied.message),
         None => format!("it lets the eviction pass if {}", webhook.unless),
     });

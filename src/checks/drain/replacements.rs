@@ -156,7 +156,7 @@ fn refusals(trace: &Trace<'_>, end: &State<'_>, index: ReplacementId) -> Vec<Ref
     };
     if replacement.progress != Progress::Pending
         || replacement.retry == Retry::Waits
-        || !end.admits(&trace.model, &trace.model.controllers[replacement.controller].binding)
+        || !end.admits(&trace.model, &trace.model.controllers[replacement.controller].start.binding)
     {
         return Vec::new();
     }
@@ -174,7 +174,7 @@ pub fn reasons(trace: &Trace<'_>, end: &State<'_>, index: ReplacementId) -> Vec<
     let Some(incoming) = end.incoming(&trace.model, index) else {
         return Vec::new();
     };
-    let binding = &trace.model.controllers[end.replacements[index].controller].binding;
+    let binding = &trace.model.controllers[end.replacements[index].controller].start.binding;
     if !end.admits(&trace.model, binding) {
         let down: Vec<String> = end
             .unanswered(&trace.model, binding)
@@ -247,7 +247,7 @@ pub fn not_created_reasons(trace: &Trace<'_>, workload: WorkloadId) -> Vec<Strin
                         .to_owned(),
                 );
             }
-            let creation = &controller.creation;
+            let creation = &controller.start.creation;
             why.extend(creation.refused.clone());
             why.extend(creation.unclear.as_ref().map(|gap| format!("{}: {}", gap.what, gap.why)));
             why.extend(end.over_quota(&trace.model, replacement.controller));
@@ -287,7 +287,8 @@ pub(super) fn not_created(
     );
     let for_good = back != Back::All;
     let repaired = refused.iter().find_map(|(end, _, controller)| {
-        Unanswered::new(trace, end, &trace.model.controllers[*controller].creation).repair(context)
+        Unanswered::new(trace, end, &trace.model.controllers[*controller].start.creation)
+            .repair(context)
     });
     let reasons = not_created_reasons(trace, index);
     let raised = refused.iter().find_map(|(end, _, controller)| raised(context, end, *controller));
@@ -375,7 +376,7 @@ fn raised(
     let model = &context.trace.model;
     let mut quotas = model.quotas.iter();
     quotas.find_map(|rationed| {
-        let charge = &model.controllers[controller].charge;
+        let charge = &model.controllers[controller].start.charge;
         let bounds = rationed.quota.with_room(&state.charged(model, rationed), charge);
         if bounds.is_empty() || !rationed.controllers.contains(&controller) {
             return None;

@@ -127,7 +127,8 @@ fn go_alike(one: &Candidate<'_>, other: &Candidate<'_>) -> bool {
         && one.pod.metadata.terminating() == other.pod.metadata.terminating()
         && one.deletion_blockers.len() == other.deletion_blockers.len()
         && one.budgets == other.budgets
-        && (&one.eviction, &one.update, &one.end) == (&other.eviction, &other.update, &other.end)
+        && (&one.removal.eviction, &one.removal.update, &one.removal.end)
+            == (&other.removal.eviction, &other.removal.update, &other.removal.end)
 }
 
 /// What becomes of a pod, in the worst case.

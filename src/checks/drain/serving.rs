@@ -136,9 +136,9 @@ fn refusing(trace: &Trace<'_>, end: &State<'_>, backend: BackendId) -> Vec<Backe
     }) {
         let controller = &trace.model.controllers[replacement.controller];
         let call = match replacement.progress {
-            Progress::NotCreated => &controller.creation,
-            Progress::Pending | Progress::Nominated { .. } => &controller.binding,
-            Progress::Placed { .. } if !replacement.reported => &controller.status,
+            Progress::NotCreated => &controller.start.creation,
+            Progress::Pending | Progress::Nominated { .. } => &controller.start.binding,
+            Progress::Placed { .. } if !replacement.reported => &controller.start.status,
             Progress::Gated | Progress::Placed { .. } => continue,
         };
         found.extend(end.unanswered(&trace.model, call).filter_map(|hook| hook.backend));
@@ -420,7 +420,7 @@ pub fn blocked_evictions(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut groups: BTreeMap<WebhookId, Vec<CandidateId>> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
-        for (hook, _) in &candidate.eviction.webhooks {
+        for (hook, _) in &candidate.removal.eviction.webhooks {
             let backend = trace.model.hooks[*hook].backend;
             let backs = backend
                 .is_some_and(|backend| trace.model.backends[backend].candidates.contains(&index));
@@ -476,7 +476,7 @@ pub fn denied_evictions(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut groups: BTreeMap<&str, Vec<CandidateId>> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
-        if candidate.eviction.unclear.is_some() {
+        if candidate.removal.eviction.unclear.is_some() {
             groups.entry(&candidate.pod.metadata.namespace).or_default().push(index);
         }
     }

@@ -12,23 +12,41 @@ use crate::kubernetes::selectors;
 use crate::kubernetes::versions::ALL_BUDGETS_KEPT_UP;
 use crate::operators;
 
-use super::super::ids::{CandidateId, WorkloadId};
+use super::super::ids::{BudgetId, CandidateId, WorkloadId};
 use super::pod_templates::PodTemplates;
-use super::{Budget, Model};
+use super::{Budget, Evicted, Gaps, List, Owners};
 
-impl<'a> Model<'a> {
-    pub(super) fn gather_budgets(&mut self, pod_templates: &'a PodTemplates) {
-        if self.flags.disable_eviction && self.candidates.is_empty() {
-            return;
-        }
+/// The budgets over the pods that go.
+pub(super) struct Budgets<'p, 'a> {
+    evicted: &'p Evicted<'a>,
+    owners: &'p Owners<'p, 'a>,
+    pub budgets: List<BudgetId, Budget<'a>>,
+    pub gaps: Gaps,
+}
+
+impl<'p, 'a> Budgets<'p, 'a> {
+    pub fn over(
+        evicted: &'p Evicted<'a>,
+        owners: &'p Owners<'p, 'a>,
+        pod_templates: &'a PodTemplates,
+    ) -> Self {
+        let mut found = Self { evicted, owners, budgets: List::default(), gaps: Gaps::new() };
+        found.gather_budgets(pod_templates);
+        found
+    }
+
+    fn gather_budgets(&mut self, pod_templates: &'a PodTemplates) {
         let namespaces: BTreeSet<&'a str> = self
+            .evicted
             .candidates
             .iter()
-            .filter(|candidate| self.removed(candidate) && !self.ignores_budgets(candidate))
+            .filter(|candidate| {
+                self.evicted.removed(candidate) && !self.evicted.ignores_budgets(candidate)
+            })
             .map(|candidate| candidate.pod.metadata.namespace.as_str())
             .collect();
         for namespace in namespaces {
-            match self.snapshot.budgets.in_namespace(namespace) {
+            match self.evicted.snapshot.budgets.in_namespace(namespace) {
                 Ok(budgets) => {
                     for budget in budgets {
                         self.add_budget(budget);
@@ -38,7 +56,7 @@ impl<'a> Model<'a> {
                     let what = format!("which disruption budgets namespace {namespace} has");
                     let gap = Gap::unread(what, &missing).of(Class::Budgets);
                     // Plain deletes go past budgets, which is a finding of its own.
-                    let decisive = self.flags.disable_eviction;
+                    let decisive = self.evicted.flags.disable_eviction;
                     self.gaps.insert(if decisive { gap.decisive() } else { gap });
                     self.add_unread_budgets(pod_templates, namespace);
                 }
@@ -46,26 +64,28 @@ impl<'a> Model<'a> {
         }
     }
 
-    pub(super) fn under(&self, select: &dyn Fn(&Pod) -> bool) -> Vec<CandidateId> {
-        self.candidates.ids_where(|candidate| self.leaves(candidate) && select(candidate.pod))
+    fn under(&self, select: &dyn Fn(&Pod) -> bool) -> Vec<CandidateId> {
+        self.evicted
+            .candidates
+            .ids_where(|candidate| self.evicted.leaves(candidate) && select(candidate.pod))
     }
 
-    pub(super) fn add_budget(&mut self, budget: &'a PodDisruptionBudget) {
+    fn add_budget(&mut self, budget: &'a PodDisruptionBudget) {
         let candidates = self.under(&|pod| eviction::selects(budget, pod));
         if candidates.is_empty() {
             return;
         }
         let status = &budget.status;
-        let (pods, shared) = self.before.under(budget);
-        let pods: Vec<&Pod> = pods.iter().map(|pod| self.before.pod(*pod)).collect();
-        let guard = operators::of_budget_over(self.snapshot, budget, &pods);
+        let (pods, shared) = self.evicted.before.under(budget);
+        let pods: Vec<&Pod> = pods.iter().map(|pod| self.evicted.before.pod(*pod)).collect();
+        let guard = operators::of_budget_over(self.evicted.snapshot, budget, &pods);
         let mut entry = Budget {
             budget,
             unread: false,
             others: Vec::new(),
             starting: Vec::new(),
             candidates,
-            controllers: self.controllers.ids_where(|controller| {
+            controllers: self.owners.controllers.ids_where(|controller| {
                 let selector = budget.spec.selector.as_ref();
                 let selects = |template: Incoming<'_>| {
                     selector.is_some_and(|selector| selectors::matches(selector, template.labels))
@@ -85,11 +105,16 @@ impl<'a> Model<'a> {
             fixed: None,
             neglected: false,
         };
-        match self.snapshot.pods.covered(&Scope::Namespace(budget.metadata.namespace.to_string())) {
+        match self
+            .evicted
+            .snapshot
+            .pods
+            .covered(&Scope::Namespace(budget.metadata.namespace.to_string()))
+        {
             Ok(()) => {
                 entry.neglected = status.observed_generation > 0
                     && shared
-                    && !ALL_BUDGETS_KEPT_UP.holds(self.snapshot);
+                    && !ALL_BUDGETS_KEPT_UP.holds(self.evicted.snapshot);
                 self.note_others(&mut entry, &pods);
             }
             Err(missing) => entry.fixed = Some(missing),
@@ -102,20 +127,18 @@ impl<'a> Model<'a> {
             let what = format!("how many pods budget {}/{} wants", meta.namespace, meta.name);
             self.gaps.insert(Gap::unread(what, missing).of(Class::Budgets));
         }
-        self.put_over_pods(entry);
+        self.budgets.add(entry);
     }
 
     /// Notes the pods under a budget that take no part in the drain.
     fn note_others(&self, entry: &mut Budget<'a>, pods: &[&'a Pod]) {
         for pod in pods {
-            let leaves = self
-                .candidate_of(pod)
-                .is_some_and(|candidate| self.leaves(&self.candidates[candidate]));
-            if leaves || self.waiting.iter().any(|waiting| std::ptr::eq(waiting.pod, *pod)) {
+            let leaves = self.evicted.leaving(pod).is_some();
+            if leaves || self.owners.waiting.iter().any(|waiting| std::ptr::eq(waiting.pod, *pod)) {
                 continue;
             }
             entry.others.push(counted(pod));
-            if pod.starting() && self.before.node_answers(pod) {
+            if pod.starting() && self.evicted.before.node_answers(pod) {
                 entry.starting.push(&pod.metadata.name);
             }
         }
@@ -123,45 +146,36 @@ impl<'a> Model<'a> {
 
     /// What is missing to compute the status of a budget again.
     fn uncomputable(&self, entry: &Budget<'a>) -> Option<NotRead> {
-        let candidates = entry.candidates.iter().map(|candidate| self.candidates[*candidate].pod);
-        let waiting = self.waiting.iter().map(|waiting| waiting.pod);
+        let candidates =
+            entry.candidates.iter().map(|candidate| self.evicted.candidates[*candidate].pod);
+        let waiting = self.owners.waiting.iter().map(|waiting| waiting.pod);
         let waiting = waiting.filter(|pod| eviction::selects(entry.budget, pod));
         let mut pods = entry.others.clone();
         pods.extend(candidates.chain(waiting).map(counted));
-        disruption::status(self.snapshot, entry.budget, &pods).err()
-    }
-
-    /// Adds a budget, and notes it at the pods that are under it.
-    fn put_over_pods(&mut self, budget: Budget<'a>) {
-        let id = self.budgets.add(budget);
-        for candidate in &self.budgets[id].candidates {
-            self.candidates[*candidate].budgets.push(id);
-        }
+        disruption::status(self.evicted.snapshot, entry.budget, &pods).err()
     }
 
     /// Stands in for the budgets of a namespace that were not read.
-    pub(super) fn add_unread_budgets(
-        &mut self,
-        pod_templates: &'a PodTemplates,
-        namespace: &'a str,
-    ) {
-        if !self.assume.one_at_a_time() && !self.assume.worst(Class::Budgets) {
+    fn add_unread_budgets(&mut self, pod_templates: &'a PodTemplates, namespace: &'a str) {
+        if !self.evicted.assume.one_at_a_time() && !self.evicted.assume.worst(Class::Budgets) {
             return;
         }
         let mut groups: BTreeMap<Option<WorkloadId>, Vec<CandidateId>> = BTreeMap::new();
         for index in self
             .under(&|pod| pod.metadata.namespace == namespace && !eviction::ignores_budgets(pod))
         {
-            groups.entry(self.candidates[index].workload).or_default().push(index);
+            let controller = self.owners.owned[index].map(|id| &self.owners.controllers[id]);
+            groups.entry(controller.map(|controller| controller.workload)).or_default().push(index);
         }
         for (workload, candidates) in groups {
-            self.put_over_pods(Budget {
+            self.budgets.add(Budget {
                 budget: &pod_templates.unread_budget,
                 unread: true,
                 others: Vec::new(),
                 starting: Vec::new(),
                 candidates,
                 controllers: self
+                    .owners
                     .controllers
                     .ids_where(|controller| Some(controller.workload) == workload),
                 first: Allowance::default(),

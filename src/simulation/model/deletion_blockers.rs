@@ -1,12 +1,12 @@
 //! Finalizers that keep an evicted pod, and who removes them.
 
+use crate::cluster::objects::{Pod, StringMap};
 use crate::cluster::snapshot::NODE_STATUS;
 use crate::findings::gap::{Class, Gap};
 use crate::gpustack::tenants::{self, Release, Sweep};
 use crate::kubernetes::workloads::{Owner, job};
 
-use super::super::ids::CandidateId;
-use super::{ApiCall, Model, OUT_OF_SERVICE};
+use super::{Admission, Alive, ApiCall, Candidate, Evicted, Gaps, OUT_OF_SERVICE, Owners};
 
 /// What must happen before an accepted eviction ends in the pod being gone.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,31 +33,59 @@ pub enum DeletionBlocker {
     Overdue,
 }
 
-impl<'a> Model<'a> {
-    pub(super) fn gather_deletion_blockers(&mut self) {
-        for index in self.candidates.ids() {
-            if self.leaves(&self.candidates[index]) {
-                self.candidates[index].deletion_blockers = self.deletion_blockers(index);
+/// What keeps each candidate, and the processes that remove Kueue's finalizer.
+#[derive(Default)]
+pub(super) struct Held {
+    pub blockers: Vec<Vec<DeletionBlocker>>,
+    pub kueue: Alive,
+    pub worker: Alive,
+    pub gaps: Gaps,
+}
+
+impl Held {
+    pub fn of(
+        evicted: &Evicted<'_>,
+        owners: &Owners<'_, '_>,
+        admission: &Admission<'_, '_>,
+    ) -> Self {
+        let mut held = Self::default();
+        let pods = evicted.candidates.iter().zip(&admission.removals);
+        held.blockers = pods.map(|(pod, removal)| held.by(evicted, pod, &removal.end)).collect();
+        // To find these takes a look at every pod.
+        if held.blockers.iter().flatten().any(|by| matches!(by, DeletionBlocker::Kueue { .. })) {
+            held.kueue = alive(evicted, owners, &is_kueue);
+            held.worker = alive(evicted, owners, &is_worker);
+            if let Err(missing) = evicted.snapshot.pods.all() {
+                let what = "whether Kueue and the worker run off the drained nodes";
+                held.gaps.insert(Gap::unread(what, &missing).of(Class::Calls));
             }
         }
+        held
     }
 
     /// What keeps a pod once its eviction was accepted.
-    fn deletion_blockers(&mut self, index: CandidateId) -> Vec<DeletionBlocker> {
-        let candidate = &self.candidates[index];
+    fn by(
+        &mut self,
+        evicted: &Evicted<'_>,
+        candidate: &Candidate<'_>,
+        end: &ApiCall,
+    ) -> Vec<DeletionBlocker> {
+        if !evicted.leaves(candidate) {
+            return Vec::new();
+        }
         let pod = candidate.pod;
-        let node = self.placement.node(candidate.node).node();
+        let node = evicted.placement.node(candidate.node).node();
         let mut deletion_blockers = Vec::new();
         // With a grace period of 0 the API server removes the object by itself, whether it is
         // deleted or evicted (`pkg/registry/core/pod/storage/eviction.go` hands on the options
         // of its delete).
-        let at_once = self.flags.grace_period == 0 && !candidate.victim;
+        let at_once = evicted.flags.grace_period == 0 && !candidate.victim;
         // Of a node declared out of service the pod garbage collector removes terminating pods.
         let lost = node.spec.taints.iter().any(|taint| taint.key == OUT_OF_SERVICE);
         if !node.answers() && !lost && !at_once && !pod.finished() {
             if node.status.conditions.is_empty() {
                 let what = format!("whether the kubelet of {} answers", node.metadata.name);
-                let missing = self.snapshot.nodes.all().err().unwrap_or(NODE_STATUS);
+                let missing = evicted.snapshot.nodes.all().err().unwrap_or(NODE_STATUS);
                 self.gaps.insert(Gap::unread(what, &missing).decisive());
             } else {
                 deletion_blockers.push(DeletionBlocker::Node);
@@ -65,7 +93,7 @@ impl<'a> Model<'a> {
         }
         // A finished pod is removed at once (`pkg/registry/core/pod/strategy.go`,
         // CheckGracefulDelete).
-        if candidate.end != ApiCall::default() && !at_once && !pod.finished() {
+        if *end != ApiCall::default() && !at_once && !pod.finished() {
             deletion_blockers.push(DeletionBlocker::Deletion);
         }
         let release = tenants::tenant(pod).map(|tenant| tenant.release);
@@ -73,18 +101,10 @@ impl<'a> Model<'a> {
         deletion_blockers
             .extend(finalizers.map(|finalizer| blocker(finalizer, &candidate.owner, release)));
         // Last, as whatever else holds it says more.
-        if self.is_overdue(pod) && pod.metadata.finalizers.is_empty() && node.ready() {
+        if evicted.is_overdue(pod) && pod.metadata.finalizers.is_empty() && node.ready() {
             deletion_blockers.push(DeletionBlocker::Overdue);
         }
-        let by_kueue = |blocker: &DeletionBlocker| matches!(blocker, DeletionBlocker::Kueue { .. });
-        if let Err(missing) = self.snapshot.pods.all()
-            && deletion_blockers.iter().any(by_kueue)
-        {
-            self.gaps.insert(
-                Gap::unread("whether Kueue and the worker run off the drained nodes", &missing)
-                    .of(Class::Calls),
-            );
-        }
+
         deletion_blockers
     }
 }
@@ -110,4 +130,42 @@ fn blocker(finalizer: &str, owner: &Owner<'_>, release: Option<Release>) -> Dele
         },
         _ => DeletionBlocker::Unfamiliar(finalizer.to_owned()),
     }
+}
+
+fn alive(evicted: &Evicted<'_>, owners: &Owners<'_, '_>, is: &dyn Fn(&StringMap) -> bool) -> Alive {
+    let mut alive = Alive {
+        controllers: owners.controllers.ids_where(|controller| {
+            controller.template.is_some_and(|template| is(template.labels))
+        }),
+        unsure: evicted.snapshot.pods.all().is_err(),
+        ..Alive::default()
+    };
+    // Its controllers start once it is Ready, and one of which none ever was does not become
+    // so.
+    let running: Vec<&Pod> = evicted
+        .snapshot
+        .pods
+        .seen()
+        .iter()
+        .filter(|pod| is(&pod.metadata.labels) && evicted.snapshot.runs(pod))
+        .collect();
+    if running.iter().any(|pod| pod.ready()) {
+        for pod in running {
+            match evicted.leaving(pod) {
+                Some(candidate) => alive.candidates.push(candidate),
+                None => alive.others += 1,
+            }
+        }
+    }
+    alive
+}
+
+fn is_kueue(labels: &StringMap) -> bool {
+    labels.text("app.kubernetes.io/name") == Some("kueue")
+        && labels.text("control-plane") == Some("controller-manager")
+}
+
+fn is_worker(labels: &StringMap) -> bool {
+    labels.text("app.kubernetes.io/part-of") == Some("gpustack-operator")
+        && matches!(labels.text("app.kubernetes.io/component"), Some("operator" | "worker"))
 }

@@ -2,6 +2,7 @@
 
 mod budgets;
 mod deletion_blockers;
+mod evicted;
 mod owners;
 mod pod_templates;
 mod refusals;
@@ -9,28 +10,33 @@ mod serving;
 
 pub(super) use budgets::counted;
 pub use deletion_blockers::DeletionBlocker;
+pub use evicted::{Candidate, Evicted};
 pub use owners::POD;
 pub use pod_templates::{Effort, PodTemplates};
+pub use refusals::{Removal, Start};
 
 use std::collections::BTreeSet;
+use std::ops::Deref;
 
-use crate::cluster::answers::Denied;
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{ApiService, CustomResourceDefinition, Pod, PodDisruptionBudget};
-use crate::cluster::snapshot::{NotRead, Snapshot};
+use crate::cluster::snapshot::NotRead;
 use crate::findings::gap::Gap;
 use crate::kubernetes::admission::Configured;
 use crate::kubernetes::creation::quota::{Charge, Quota};
 use crate::kubernetes::disruption::{self, Counted, Status};
-use crate::kubernetes::drain::{self, DrainFlags, Exception, Filtered, Kept};
-use crate::kubernetes::eviction::{self, Allowance};
+use crate::kubernetes::drain::DrainFlags;
+use crate::kubernetes::eviction::Allowance;
 use crate::kubernetes::host_ports::BoundPort;
 use crate::kubernetes::running::Obstacle;
+use crate::kubernetes::scheduling::Incoming;
 use crate::kubernetes::scheduling::load::Load;
-use crate::kubernetes::scheduling::{Incoming, Placement};
 use crate::kubernetes::workloads::{Owner, When, WorkloadKey};
-use crate::operators::{EvictionWebhook, Operator};
 
+use self::{
+    budgets::Budgets, deletion_blockers::Held, owners::Owners, refusals::Admission,
+    serving::Serving,
+};
 use super::api_call::ApiCall;
 use super::assume::Assume;
 use super::before::Before;
@@ -41,45 +47,6 @@ use super::ids::{
 /// Taint by which somebody declares that a node is down for good
 /// (`pkg/controller/podgc/gc_controller.go`).
 const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
-
-/// A pod on a drained node, or one elsewhere that replacements may preempt.
-#[derive(Clone, Debug)]
-pub struct Candidate<'a> {
-    /// The pod.
-    pub pod: &'a Pod,
-    /// Its index.
-    pub index: PodId,
-    /// Which turn its node has; none at all where it may only be preempted.
-    pub turn: usize,
-    /// Its node, as an index of the placement.
-    pub node: NodeId,
-    /// Whether its node is not drained, so that it goes only if it is preempted.
-    pub victim: bool,
-    /// What kubectl's filters say.
-    pub filtered: Filtered,
-    /// Its controller.
-    pub owner: Owner<'a>,
-    /// What recreates it.
-    pub controller: Option<ControllerId>,
-    /// Its workload.
-    pub workload: Option<WorkloadId>,
-    /// The budgets over it.
-    pub budgets: Vec<BudgetId>,
-    /// What keeps it after its eviction was accepted.
-    pub deletion_blockers: Vec<DeletionBlocker>,
-    /// Its eviction, or its preemption.
-    pub eviction: ApiCall,
-    /// A webhook that is there to judge evictions, and may refuse this one.
-    pub judged_by: Option<WebhookId>,
-    /// The operator whose webhook refuses its eviction, to move it in its own way.
-    pub moved_by: Option<(&'static Operator, &'static EvictionWebhook)>,
-    /// The refusal with which the API server's admission answered its eviction, when it was asked.
-    pub denied: Option<&'a Denied>,
-    /// An update of it, such as the removal of a finalizer.
-    pub update: ApiCall,
-    /// What the kubelet asks once it has ended: to write that, and to delete it for good.
-    pub end: ApiCall,
-}
 
 /// What creates replacements: one ReplicaSet, StatefulSet, Job or other controller.
 #[derive(Clone, Debug)]
@@ -121,18 +88,11 @@ pub struct Controller<'a> {
     /// Claims of a replacement whose volumes are attached to one node at a time; and whether that
     /// is certain.
     pub single_node: Vec<(&'a str, bool)>,
-    /// The creation of a replacement.
-    pub creation: ApiCall,
-    /// Its binding to a node.
-    pub binding: ApiCall,
-    /// The kubelet's report that it runs.
-    pub status: ApiCall,
-    /// Its entry among the endpoints of a Service.
-    pub endpoints: ApiCall,
+    /// The requests by which a replacement comes to serve.
+    pub start: Start,
     /// The node that replacements are bound to without the scheduler.
     pub pinned: Option<&'a str>,
-    /// What a replacement is charged by quotas.
-    pub charge: Charge,
+
     /// A StatefulSet that makes its pods in order.
     pub ordered: bool,
     /// The candidates that belong to it.
@@ -282,22 +242,12 @@ pub struct Rationed<'a> {
 /// Everything that takes part.
 #[derive(Debug)]
 pub struct Model<'a> {
-    /// The cluster before the drain.
-    pub before: Before<'a>,
-    /// The snapshot.
-    pub snapshot: &'a Snapshot,
-    /// Flags of the drain.
-    pub flags: DrainFlags,
-    /// Nodes in the order of their turns, as indexes of the placement.
-    pub nodes: Vec<NodeId>,
+    evicted: Evicted<'a>,
     /// Nodes that are drained afterwards.
     pub later: Vec<NodeId>,
     /// How thoroughly it is played.
     pub effort: Effort,
-    /// Placement before the drain, with the cordons.
-    pub placement: Placement<'a>,
-    /// Pods on the drained nodes.
-    pub candidates: List<CandidateId, Candidate<'a>>,
+
     /// What recreates them.
     pub controllers: List<ControllerId, Controller<'a>>,
     /// Their workloads.
@@ -327,9 +277,17 @@ pub struct Model<'a> {
     /// Names for replacements.
     pub names: &'a List<CandidateId, String>,
     /// What was not read or is not modelled.
-    pub gaps: BTreeSet<Gap>,
-    /// How what is not known is taken to be.
-    pub assume: Assume,
+    pub gaps: Gaps,
+}
+
+type Gaps = BTreeSet<Gap>;
+
+impl<'a> Deref for Model<'a> {
+    type Target = Evicted<'a>;
+
+    fn deref(&self) -> &Evicted<'a> {
+        &self.evicted
+    }
 }
 
 pub(super) fn count(number: usize) -> i64 {
@@ -346,112 +304,61 @@ impl<'a> Model<'a> {
         flags: &DrainFlags,
         assume: Assume,
     ) -> Self {
-        let snapshot = before.snapshot();
-        let mut placement = before.placement.clone();
-        let nodes: Vec<NodeId> = nodes.iter().filter_map(|node| placement.index(node)).collect();
-        for node in &nodes {
-            placement.cordon(*node);
+        let (mut evicted, mut gaps) = Evicted::find(before, pod_templates, nodes, flags, assume);
+        let owners = Owners::of(&evicted, pod_templates);
+        let serving = Serving::of(&evicted, &owners);
+        let budgets = Budgets::over(&evicted, &owners, pod_templates);
+        let admission = Admission::of(&evicted, &owners, &serving, &budgets);
+        let held = Held::of(&evicted, &owners, &admission);
+
+        let Admission { cordons, quotas, removals, starts, gaps: of_admission, .. } = admission;
+        let Budgets { budgets, gaps: of_budgets, .. } = budgets;
+        let Serving {
+            backends, hooks, apis, conversions, plain_services, gaps: of_serving, ..
+        } = serving;
+        let Owners { mut controllers, workloads, waiting, owned, gaps: of_owners, .. } = owners;
+        gaps.extend(
+            [of_owners, of_serving, of_budgets, of_admission, held.gaps].into_iter().flatten(),
+        );
+        // A play looks these up for each pod in each step, so they are kept with the pod.
+        let of_pods = owned.iter().zip(removals).zip(held.blockers);
+        for (candidate, ((controller, removal), blockers)) in
+            evicted.candidates.iter_mut().zip(of_pods)
+        {
+            candidate.controller = *controller;
+            candidate.workload = controller.map(|controller| controllers[controller].workload);
+            (candidate.removal, candidate.deletion_blockers) = (removal, blockers);
         }
-        let mut model = Self {
-            before: before.clone(),
-            snapshot,
-            flags: flags.clone(),
+        for (id, budget) in budgets.with_ids() {
+            budget.candidates.iter().for_each(|pod| evicted.candidates[*pod].budgets.push(id));
+        }
+        controllers.iter_mut().zip(starts).for_each(|(controller, start)| controller.start = start);
+        let later = pod_templates.later.iter().filter_map(|name| before.placement.index(name));
+        Self {
+            evicted,
+            later: later.collect(),
             effort: pod_templates.effort,
-            later: pod_templates.later.iter().filter_map(|name| placement.index(name)).collect(),
-            nodes,
-            placement,
-            candidates: List::default(),
-            controllers: List::default(),
-            workloads: List::default(),
-            budgets: List::default(),
-            quotas: Vec::new(),
-            backends: List::default(),
-            hooks: List::default(),
-            apis: Vec::new(),
-            conversions: Vec::new(),
-            cordons: Vec::new(),
-            plain_services: Vec::new(),
-            kueue: Alive::default(),
-            worker: Alive::default(),
-            waiting: List::default(),
+            controllers,
+            workloads,
+            budgets,
+            quotas,
+            backends,
+            hooks,
+            cordons,
+            apis,
+            conversions,
+            plain_services,
+            kueue: held.kueue,
+            worker: held.worker,
+            waiting,
             names: &pod_templates.names,
-            gaps: BTreeSet::new(),
-            assume,
-        };
-        model.gather_candidates();
-        model.gather_victims(pod_templates);
-        model.gather_controllers(pod_templates);
-        model.gather_workloads();
-        model.gather_hooks();
-        model.gather_apis();
-        model.gather_plain_services();
-        model.gather_budgets(pod_templates);
-        model.gather_admission();
-        model.gather_deletion_blockers();
-        model.gather_alive();
-        for (index, candidate) in model.candidates.with_ids() {
-            if let Some(controller) = candidate.controller {
-                model.controllers[controller].members.push(index);
-            }
-            if let Some(workload) = candidate.workload {
-                model.workloads[workload].members.push(index);
-            }
-        }
-        model
-    }
-
-    /// Whether the drain removes anything.
-    pub fn removes_anything(&self) -> bool {
-        self.candidates.iter().any(|candidate| self.removed(candidate))
-    }
-
-    /// Whether a pod goes whatever its budgets say: the API server asks none, or the pod ends with its
-    /// machine.
-    pub fn ignores_budgets(&self, candidate: &Candidate<'_>) -> bool {
-        let ends_with_machine = self.flags.unlike_kubectl == Some(Exception::DoNotDisrupt)
-            && drain::outlasts_disruption(candidate.pod);
-        ends_with_machine || eviction::ignores_budgets(candidate.pod)
-    }
-
-    /// Whether the drain asks for the removal of the pod, unless its node is refused.
-    pub fn removed(&self, candidate: &Candidate<'_>) -> bool {
-        candidate.filtered == Filtered::Remove && !candidate.victim
-    }
-
-    /// Whether the pod may go: by the drain, or by preemption.
-    pub fn leaves(&self, candidate: &Candidate<'_>) -> bool {
-        candidate.filtered == Filtered::Remove
-    }
-
-    /// Whether a drainer other than kubectl waits for the pod, and does not ask it to end.
-    pub fn awaited(&self, candidate: &Candidate<'_>) -> bool {
-        matches!(candidate.filtered, Filtered::Keep(Kept::Awaited(_)))
-    }
-
-    /// Whether a pod should have ended by now.
-    fn is_overdue(&self, pod: &Pod) -> bool {
-        match (pod.metadata.deletion_timestamp.get(), self.snapshot.observed_at) {
-            (Some(end), Some(now)) => now > end,
-            // Files without a capture time do not tell.
-            (end, None) => end.is_some(),
-            (None, _) => false,
+            gaps,
         }
     }
 
     /// The workload of a controller.
     pub fn workload_of(&self, controller: ControllerId) -> &Workload<'a> {
         &self.workloads[self.controllers[controller].workload]
-    }
-
-    /// The names of candidates.
-    pub fn names_of(&self, candidates: &[CandidateId]) -> Vec<String> {
-        let pods = candidates.iter().map(|candidate| self.candidates[*candidate].pod);
-        pods.map(|pod| pod.metadata.name.clone()).collect()
-    }
-
-    /// The name of a candidate's node.
-    pub fn node_of(&self, candidate: &Candidate<'_>) -> &'a str {
-        self.placement.node(candidate.node).name()
     }
 
     /// Whether a webhook that is called for replacements, when they are created or bound, or for
@@ -467,10 +374,10 @@ impl<'a> Model<'a> {
         {
             return true;
         }
-        let ends = self.candidates.iter().map(|candidate| &candidate.end);
+        let ends = self.candidates.iter().map(|candidate| &candidate.removal.end);
         self.controllers
             .iter()
-            .flat_map(|controller| [&controller.creation, &controller.binding])
+            .flat_map(|controller| [&controller.start.creation, &controller.start.binding])
             .chain(ends)
             .flat_map(|call| &call.webhooks)
             .any(|(hook, _)| {
@@ -479,23 +386,6 @@ impl<'a> Model<'a> {
                     backend.others.is_empty() && !backend.candidates.is_empty()
                 })
             })
-    }
-
-    /// Whether kubectl's filters refuse the node of a turn.
-    pub fn refused(&self, turn: usize) -> bool {
-        self.candidates.iter().any(|candidate| {
-            candidate.turn == turn && matches!(candidate.filtered, Filtered::Refuse(_))
-        })
-    }
-
-    /// The candidate that a pod is.
-    pub fn candidate_of(&self, pod: &Pod) -> Option<CandidateId> {
-        self.candidates.find(|candidate| std::ptr::eq(candidate.pod, pod))
-    }
-
-    /// The node of a turn.
-    pub fn node_name(&self, turn: usize) -> &'a str {
-        self.placement.node(self.nodes[turn]).name()
     }
 
     /// The turns whose node is not cordoned, since a webhook refuses that before anything is

@@ -1,123 +1,53 @@
-//! The pods of the drained nodes, and what replaces them.
+//! What replaces the pods that go.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{Pod, PodSpec, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Scope;
 use crate::findings::gap::{Class, Gap};
 use crate::gpustack::models;
 use crate::gpustack::tenants::{self, Recreation};
-use crate::kubernetes::creation::quota::Charge;
-use crate::kubernetes::drain::{self, Filtered};
 use crate::kubernetes::preemption;
 use crate::kubernetes::scheduling::load::Load;
 use crate::kubernetes::scheduling::{self, Incoming, gated};
 use crate::kubernetes::versions::JOBS_WAIT_FOR_FAILURE;
-use crate::kubernetes::workloads::{self, Owner, When, WorkloadKey, job, stateful_set};
+use crate::kubernetes::workloads::{Owner, When, WorkloadKey, job, stateful_set};
 use crate::kubernetes::{host_ports, readiness, running};
 use crate::operators;
 
 use super::super::before::Member;
-use super::super::ids::{CandidateId, ControllerId, WorkloadId};
+use super::super::ids::{CandidateId, ControllerId, WaitingId, WorkloadId};
 use super::pod_templates::PodTemplates;
-use super::{ApiCall, Candidate, Controller, Model, Waiting, Workload};
+use super::{Candidate, Controller, Evicted, Gaps, List, Start, Waiting, Workload};
 
 /// Kind of the workload that a model's pod of GPUStack's is by itself.
 pub const POD: &str = "Pod";
 
-impl<'a> Model<'a> {
-    pub(super) fn gather_candidates(&mut self) {
-        for turn in 0..self.nodes.len() {
-            let node = self.node_name(turn);
-            if let Err(missing) = self.snapshot.pods.covered(&Scope::Node(node.to_owned())) {
-                self.gaps.insert(Gap::unread(format!("the pods on {node}"), &missing).decisive());
-            }
-            for index in self.snapshot.pods.places_on(node) {
-                let pod = self.before.pod(index);
-                let filtered =
-                    match drain::filter(self.snapshot, pod, &self.flags, self.snapshot.observed_at)
-                    {
-                        Filtered::Unknown(missing) => {
-                            let what = format!(
-                                "whether the DaemonSet of pod {} still exists",
-                                pod.metadata.name
-                            );
-                            self.gaps.insert(Gap::unread(what, &missing).of(Class::Replacements));
-                            if self.assume.worst(Class::Replacements) {
-                                Filtered::Refuse(drain::Refusal::OrphanedDaemonSet)
-                            } else {
-                                Filtered::Keep(drain::Kept::DaemonSet)
-                            }
-                        }
-                        touched @ (Filtered::Remove | Filtered::Refuse(_))
-                            if drain::undated(pod, &self.flags, self.snapshot.observed_at) =>
-                        {
-                            let what =
-                                format!("how long pod {} has been Terminating", pod.metadata.name);
-                            let why = "the files do not tell when they were captured, and \
-                            --skip-wait-for-delete-timeout depends on it";
-                            self.gaps.insert(Gap::undecided(what, why).of(Class::Replacements));
-                            if self.assume.worst(Class::Replacements) {
-                                touched
-                            } else {
-                                Filtered::Keep(drain::Kept::Skipped)
-                            }
-                        }
-                        decided => decided,
-                    };
-                self.candidates.add(Candidate {
-                    turn,
-                    filtered,
-                    victim: false,
-                    ..self.candidate(index, self.nodes[turn])
-                });
-            }
-        }
-    }
+/// The controllers and workloads of the pods that may go.
+pub(super) struct Owners<'p, 'a> {
+    evicted: &'p Evicted<'a>,
+    pub controllers: List<ControllerId, Controller<'a>>,
+    pub workloads: List<WorkloadId, Workload<'a>>,
+    pub waiting: List<WaitingId, Waiting<'a>>,
+    /// What recreates each candidate.
+    pub owned: List<CandidateId, Option<ControllerId>>,
+    pub gaps: Gaps,
+}
 
-    /// A pod that may only be preempted.
-    pub(super) fn candidate(&self, index: PodId, node: NodeId) -> Candidate<'a> {
-        let pod = self.before.pod(index);
-        Candidate {
-            pod,
-            index,
-            turn: usize::MAX,
-            node,
-            victim: true,
-            filtered: Filtered::Remove,
-            owner: workloads::owner(self.snapshot, pod),
-            controller: None,
-            workload: None,
-            budgets: Vec::new(),
-            deletion_blockers: Vec::new(),
-            eviction: ApiCall::default(),
-            judged_by: None,
-            moved_by: None,
-            denied: None,
-            update: ApiCall::default(),
-            end: ApiCall::default(),
-        }
-    }
-
-    pub(super) fn gather_victims(&mut self, pod_templates: &PodTemplates) {
-        for (namespace, name) in &pod_templates.victims {
-            let Some(index) = self.snapshot.pods.place(namespace, name) else {
-                continue;
-            };
-            if let Some(node) =
-                self.before.pod(index).node().and_then(|node| self.placement.index(node))
-                && !self.nodes.contains(&node)
-            {
-                self.candidates.add(self.candidate(index, node));
-            }
-        }
+impl<'p, 'a> Owners<'p, 'a> {
+    pub fn of(evicted: &'p Evicted<'a>, pod_templates: &'a PodTemplates) -> Self {
+        let (controllers, workloads, waiting, gaps) = Default::default();
+        let owned = evicted.candidates.map(|_| None);
+        let mut owners = Self { evicted, controllers, workloads, waiting, owned, gaps };
+        owners.gather_controllers(pod_templates);
+        owners.gather_workloads();
+        owners
     }
 
     /// The workload of a pod, of which the pods that stay are counted later.
     fn add_workload(&mut self, index: CandidateId, key: WorkloadKey) -> WorkloadId {
-        let candidate = &self.candidates[index];
+        let candidate = &self.evicted.candidates[index];
         let alone = key.kind == POD;
         let workload = Workload {
             key,
@@ -142,26 +72,28 @@ impl<'a> Model<'a> {
     ) -> ControllerId {
         let controller = self.new_controller(index, workload, own_template, admitted);
         let uncertain = controller.single_node.iter().find(|(_, certain)| !certain);
-        if let (Some((claim, _)), Err(missing)) = (uncertain, self.snapshot.csi_drivers.all()) {
+        if let (Some((claim, _)), Err(missing)) =
+            (uncertain, self.evicted.snapshot.csi_drivers.all())
+        {
             let what =
                 format!("whether the volume of claim {claim} is attached to one node at a time");
             self.gaps.insert(Gap::unread(what, &missing).of(Class::Nodes));
         }
-        if !self.candidates[index].victim {
+        if !self.evicted.candidates[index].victim {
             self.note_volumes(&controller);
         }
         self.controllers.add(controller)
     }
 
-    pub(super) fn gather_controllers(&mut self, pod_templates: &'a PodTemplates) {
+    fn gather_controllers(&mut self, pod_templates: &'a PodTemplates) {
         let mut known: BTreeMap<(String, String, String), ControllerId> = BTreeMap::new();
-        for index in self.candidates.ids() {
-            let candidate = &self.candidates[index];
+        for index in self.evicted.candidates.ids() {
+            let candidate = &self.evicted.candidates[index];
             let pod = candidate.pod;
             let Some((kind, name, key)) = self.recreated_by(candidate) else { continue };
             // A finished pod is replaced already, but for that of a DaemonSet, which waits for it
             // to be gone.
-            if !self.leaves(candidate)
+            if !self.evicted.leaves(candidate)
                 || pod.finished() && !matches!(candidate.owner, Owner::DaemonSet(_))
             {
                 continue;
@@ -169,7 +101,7 @@ impl<'a> Model<'a> {
             let workload = self.workloads.find(|workload| workload.key == key);
             let workload = workload.unwrap_or_else(|| self.add_workload(index, key));
             // Each node has its own pod of a DaemonSet.
-            let alone = matches!(self.candidates[index].owner, Owner::DaemonSet(_));
+            let alone = matches!(self.evicted.candidates[index].owner, Owner::DaemonSet(_));
             let namespace = pod.metadata.namespace.to_string();
             let own_template =
                 pod_templates.templates.get(&(namespace.clone(), pod.metadata.name.clone()));
@@ -184,8 +116,9 @@ impl<'a> Model<'a> {
                 self.add_controller(index, workload, own_template, admitted)
             });
             known.insert(id, controller);
-            self.candidates[index].controller = Some(controller);
-            self.candidates[index].workload = Some(workload);
+            self.owned[index] = Some(controller);
+            self.controllers[controller].members.push(index);
+            self.workloads[workload].members.push(index);
             self.note_owner(index);
         }
     }
@@ -199,7 +132,7 @@ impl<'a> Model<'a> {
                 let key = candidate.owner.key(&meta.namespace)?;
                 Some((reference.kind.clone(), reference.name.clone(), key))
             }
-            None => models::returns(self.snapshot, candidate.pod).then(|| {
+            None => models::returns(self.evicted.snapshot, candidate.pod).then(|| {
                 let (kind, name) = (POD.to_owned(), meta.name.clone());
                 let namespace = meta.namespace.to_string();
                 (kind.clone(), name.clone(), WorkloadKey { kind, namespace, name })
@@ -209,9 +142,9 @@ impl<'a> Model<'a> {
 
     /// Notes claims of which it is not known whether their data stays on the node, and volumes in
     /// the pod itself whose driver may be missing elsewhere.
-    pub(super) fn note_volumes(&mut self, controller: &Controller<'_>) {
+    fn note_volumes(&mut self, controller: &Controller<'_>) {
         let Some(template) = controller.template else { return };
-        if let Err(missing) = self.snapshot.csi_nodes.all()
+        if let Err(missing) = self.evicted.snapshot.csi_nodes.all()
             && let Some(volume) =
                 template.spec.volumes.iter().find_map(|volume| volume.csi.as_ref())
         {
@@ -224,10 +157,10 @@ impl<'a> Model<'a> {
             .iter()
             .filter_map(|volume| volume.persistent_volume_claim.as_ref());
         for source in claims {
-            let claim = self.snapshot.claims.get(template.namespace, &source.claim_name);
+            let claim = self.evicted.snapshot.claims.get(template.namespace, &source.claim_name);
             let volume = claim.and_then(|claim| match claim {
                 Some(claim) if !claim.spec.volume_name.is_empty() => {
-                    self.snapshot.volumes.get("", &claim.spec.volume_name).map(|_| ())
+                    self.evicted.snapshot.volumes.get("", &claim.spec.volume_name).map(|_| ())
                 }
                 _ => Ok(()),
             });
@@ -240,8 +173,9 @@ impl<'a> Model<'a> {
     }
 
     /// What is not known of a candidate's controller.
-    pub(super) fn note_owner(&mut self, index: CandidateId) {
-        let Candidate { pod, owner, controller, .. } = &self.candidates[index];
+    fn note_owner(&mut self, index: CandidateId) {
+        let (Candidate { pod, owner, .. }, controller) =
+            (&self.evicted.candidates[index], self.owned[index]);
         let name = format!("{}/{}", pod.metadata.namespace, pod.metadata.name);
         let gap = match owner {
             Owner::Unknown(_, missing) => Gap::unread(format!("what replaces {name}"), missing)
@@ -251,7 +185,7 @@ impl<'a> Model<'a> {
             Owner::ReplicaSet { set, deployment: None, .. } => {
                 let parent = set.metadata.controller().filter(|parent| parent.kind == "Deployment");
                 match parent.map(|parent| {
-                    self.snapshot.deployments.get(&set.metadata.namespace, &parent.name)
+                    self.evicted.snapshot.deployments.get(&set.metadata.namespace, &parent.name)
                 }) {
                     Some(Err(missing)) => {
                         Gap::unread(format!("which Deployment {name} belongs to"), &missing)
@@ -271,14 +205,14 @@ impl<'a> Model<'a> {
         self.gaps.insert(gap);
     }
 
-    pub(super) fn new_controller(
+    fn new_controller(
         &self,
         candidate: CandidateId,
         workload: WorkloadId,
         own: Option<&'a (Shared<StringMap>, PodSpec)>,
         admitted: Option<&'a PodSpec>,
     ) -> Controller<'a> {
-        let Candidate { pod, owner, node, .. } = &self.candidates[candidate];
+        let Candidate { pod, owner, node, .. } = &self.evicted.candidates[candidate];
         let pod: &'a Pod = pod;
         let namespace = pod.metadata.namespace.as_str();
         let template = match (own, owner.template()) {
@@ -308,7 +242,7 @@ impl<'a> Model<'a> {
             preempts: pod.spec.preemption_policy.as_deref() != Some("Never"),
             becomes_ready: pod.ready(),
             never_ready: template.and_then(|template| {
-                readiness::gate_without_setter(self.snapshot, template.spec)
+                readiness::gate_without_setter(self.evicted.snapshot, template.spec)
                     .or_else(|| self.failing_rollout(owner, pod))
             }),
             untried: self.made_like_next(owner, pod).is_some_and(|made_so| made_so.is_empty()),
@@ -316,25 +250,22 @@ impl<'a> Model<'a> {
             obstacles: template
                 .map(|template| {
                     running::obstacles(
-                        &self.placement,
+                        &self.evicted.placement,
                         &template,
-                        self.placement.node(*node).node(),
+                        self.evicted.placement.node(*node).node(),
                     )
                 })
                 .unwrap_or_default(),
             single_node: template.map(|template| self.single_node(&template)).unwrap_or_default(),
-            creation: ApiCall::default(),
-            binding: ApiCall::default(),
-            status: ApiCall::default(),
-            endpoints: ApiCall::default(),
+            start: Start::default(),
             pinned: template.and_then(|template| {
                 template.spec.node_name.as_deref().filter(|name| !name.is_empty())
             }),
-            charge: Charge::none(),
+
             ordered: false,
             members: Vec::new(),
         };
-        self.decide_recreation(&mut controller, &self.candidates[candidate]);
+        self.decide_recreation(&mut controller, &self.evicted.candidates[candidate]);
         controller
     }
 
@@ -360,7 +291,7 @@ impl<'a> Model<'a> {
                 }
                 (None, Some(why)) => controller.why_none = Some(why.to_owned()),
                 (None, None) => {
-                    let may_wait = JOBS_WAIT_FOR_FAILURE.holds(self.snapshot);
+                    let may_wait = JOBS_WAIT_FOR_FAILURE.holds(self.evicted.snapshot);
                     controller.when = Some(job::when(owner, may_wait));
                 }
             },
@@ -396,7 +327,7 @@ impl<'a> Model<'a> {
                         ));
                     }
                 },
-                None => match operators::of_pod(self.snapshot, pod) {
+                None => match operators::of_pod(self.evicted.snapshot, pod) {
                     Some(info) if info.recreation().elsewhere() => {
                         controller.when = Some(When::AfterGone)
                     }
@@ -431,8 +362,8 @@ impl<'a> Model<'a> {
         if !stateful_set::rolls(set) {
             return None;
         }
-        let made = stateful_set::made_again(self.snapshot, set, pod);
-        let siblings = self.snapshot.pods.seen_in(&pod.metadata.namespace).iter();
+        let made = stateful_set::made_again(self.evicted.snapshot, set, pod);
+        let siblings = self.evicted.snapshot.pods.seen_in(&pod.metadata.namespace).iter();
         let made_so = siblings.filter(|other| {
             other.metadata.controller() == pod.metadata.controller()
                 && stateful_set::shows(set, made, other)
@@ -440,7 +371,7 @@ impl<'a> Model<'a> {
         Some(made_so.collect())
     }
 
-    pub(super) fn single_node(&self, template: &Incoming<'a>) -> Vec<(&'a str, bool)> {
+    fn single_node(&self, template: &Incoming<'a>) -> Vec<(&'a str, bool)> {
         let claims = template
             .spec
             .volumes
@@ -448,19 +379,22 @@ impl<'a> Model<'a> {
             .filter_map(|volume| volume.persistent_volume_claim.as_ref());
         claims
             .filter_map(|source| {
-                let claim = self.snapshot.claims.find(template.namespace, &source.claim_name)?;
-                let single = scheduling::single_node(self.snapshot, claim)?;
+                let claim =
+                    self.evicted.snapshot.claims.find(template.namespace, &source.claim_name)?;
+                let single = scheduling::single_node(self.evicted.snapshot, claim)?;
                 Some((source.claim_name.as_str(), single.certain))
             })
             .collect()
     }
 
-    pub(super) fn gather_workloads(&mut self) {
+    fn gather_workloads(&mut self) {
         let several = self.workloads.iter().filter(|workload| workload.key.kind != POD);
         let namespaces: BTreeSet<String> =
             several.map(|workload| workload.key.namespace.clone()).collect();
         for namespace in namespaces {
-            if let Err(missing) = self.snapshot.pods.covered(&Scope::Namespace(namespace.clone())) {
+            if let Err(missing) =
+                self.evicted.snapshot.pods.covered(&Scope::Namespace(namespace.clone()))
+            {
                 self.gaps.insert(
                     Gap::unread(format!("the other pods of namespace {namespace}"), &missing)
                         .decisive(),
@@ -478,7 +412,7 @@ impl<'a> Model<'a> {
                 if workload.key.namespace != namespace {
                     continue;
                 }
-                for made in self.before.of_workload(&workload.key).iter() {
+                for made in self.evicted.before.of_workload(&workload.key).iter() {
                     let is_it = |controller: &Controller<'_>| {
                         controller.workload == index
                             && controller.wanted.is_some()
@@ -490,18 +424,18 @@ impl<'a> Model<'a> {
             }
             members.sort_unstable_by_key(|(member, ..)| member.index);
             for (Member { index, ready, bound }, workload, controller) in members {
-                let pod = self.before.pod(index);
-                let candidate = self.candidates.find(|candidate| candidate.index == index);
-                let controller = candidate
-                    .and_then(|candidate| self.candidates[candidate].controller)
-                    .or(controller);
+                let pod = self.evicted.before.pod(index);
+                let candidate = self.evicted.candidates.find(|candidate| candidate.index == index);
+                let controller =
+                    candidate.and_then(|candidate| self.owned[candidate]).or(controller);
                 if let Some(controller) = controller {
                     self.controllers[controller].active += 1;
                     self.controllers[controller].becomes_ready |= ready;
                 }
-                let leaves =
-                    candidate.is_some_and(|candidate| self.leaves(&self.candidates[candidate]));
-                let ready = ready && (leaves || self.before.node_answers(pod));
+                let leaves = candidate.is_some_and(|candidate| {
+                    self.evicted.leaves(&self.evicted.candidates[candidate])
+                });
+                let ready = ready && (leaves || self.evicted.before.node_answers(pod));
                 let entry = &mut self.workloads[workload];
                 entry.pods_before += 1;
                 entry.ready_before += i64::from(ready);

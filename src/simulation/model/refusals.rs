@@ -1,6 +1,6 @@
 //! What may refuse an eviction, a cordon or a new pod.
 
-use crate::cluster::answers::Replacement;
+use crate::cluster::answers::{Denied, Replacement};
 use crate::cluster::objects::{Pod, StringMap};
 use crate::findings::gap::{Class, Gap};
 use crate::kubernetes::admission::{self, Called, Operation, Request};
@@ -10,9 +10,74 @@ use crate::kubernetes::scheduling::Incoming;
 use crate::operators::{self, EvictionWebhook, Operator};
 
 use super::super::ids::{CandidateId, ControllerId, WebhookId};
-use super::{ApiCall, Model, Rationed};
+use super::{ApiCall, Budget, BudgetId, Budgets, Evicted, Gaps, List, Owners, Rationed, Serving};
 
-impl<'a> Model<'a> {
+/// The requests by which a pod goes.
+#[derive(Clone, Debug, Default)]
+pub struct Removal<'a> {
+    /// Its eviction, or its preemption.
+    pub eviction: ApiCall,
+    /// A webhook that is there to judge evictions, and may refuse this one.
+    pub judged_by: Option<WebhookId>,
+    /// The operator whose webhook refuses its eviction, to move it in its own way.
+    pub moved_by: Option<(&'static Operator, &'static EvictionWebhook)>,
+    /// The refusal with which the API server's admission answered its eviction, when it was asked.
+    pub denied: Option<&'a Denied>,
+    /// An update of it, such as the removal of a finalizer.
+    pub update: ApiCall,
+    /// What the kubelet asks once it has ended: to write that, and to delete it for good.
+    pub end: ApiCall,
+}
+
+/// The requests by which a replacement comes to serve.
+#[derive(Clone, Debug, Default)]
+pub struct Start {
+    /// The creation of a replacement.
+    pub creation: ApiCall,
+    /// Its binding to a node.
+    pub binding: ApiCall,
+    /// The kubelet's report that it runs.
+    pub status: ApiCall,
+    /// Its entry among the endpoints of a Service.
+    pub endpoints: ApiCall,
+    /// What quotas charge for it.
+    pub charge: Charge,
+}
+
+/// The requests of a drain, and what may refuse each.
+pub(super) struct Admission<'p, 'a> {
+    evicted: &'p Evicted<'a>,
+    owners: &'p Owners<'p, 'a>,
+    serving: &'p Serving<'p, 'a>,
+    budgets: &'p List<BudgetId, Budget<'a>>,
+    /// For each drained node.
+    pub cordons: Vec<ApiCall>,
+    /// For each controller.
+    pub starts: Vec<Start>,
+    /// For each candidate.
+    pub removals: Vec<Removal<'a>>,
+    pub quotas: Vec<Rationed<'a>>,
+    pub gaps: Gaps,
+}
+
+impl<'p, 'a> Admission<'p, 'a> {
+    pub fn of(
+        evicted: &'p Evicted<'a>,
+        owners: &'p Owners<'p, 'a>,
+        serving: &'p Serving<'p, 'a>,
+        Budgets { budgets, .. }: &'p Budgets<'p, 'a>,
+    ) -> Self {
+        let unasked = evicted.snapshot.answers.unasked.iter();
+        let gaps = unasked.map(|unasked| Gap::undecided(&unasked.what, &unasked.why)).collect();
+        let (cordons, starts, removals, quotas) = Default::default();
+        let mut found =
+            Self { evicted, owners, serving, budgets, cordons, starts, removals, quotas, gaps };
+        found.cordons = (0..evicted.nodes.len()).map(|turn| found.cordon(turn)).collect();
+        found.starts = owners.controllers.ids().map(|id| found.start(id)).collect();
+        found.removals = evicted.candidates.ids().map(|id| found.removal(id)).collect();
+        found
+    }
+
     /// Requests that are made together, with the webhooks that they need.
     fn calls<'r>(&mut self, requests: impl IntoIterator<Item = Request<'r>>) -> ApiCall {
         let webhooks = requests.into_iter().flat_map(|request| self.called(&request)).collect();
@@ -22,19 +87,19 @@ impl<'a> Model<'a> {
     /// Webhooks called for a request that fails when they do, and whether the call is certain.
     fn called(&mut self, request: &Request<'_>) -> Vec<(WebhookId, bool)> {
         let mut result = Vec::new();
-        for (index, hook) in self.hooks.with_ids() {
+        for (index, hook) in self.serving.hooks.with_ids() {
             if !admission::fails_closed(hook.configured.webhook) {
                 continue;
             }
-            match admission::called(self.snapshot, hook.configured.webhook, request) {
+            match admission::called(self.evicted.snapshot, hook.configured.webhook, request) {
                 Called::Yes => result.push((index, true)),
                 Called::No => {}
                 Called::Possibly(_) | Called::Unknown(_) => result.push((index, false)),
             }
         }
         for (index, _) in result.iter().filter(|(_, certain)| !certain) {
-            let hook = &self.hooks[*index];
-            let may_fail = match hook.backend.map(|backend| &self.backends[backend]) {
+            let hook = &self.serving.hooks[*index];
+            let may_fail = match hook.backend.map(|backend| &self.serving.backends[backend]) {
                 Some(backend) => backend.others.is_empty(),
                 None => hook.url.is_none(),
             };
@@ -51,26 +116,12 @@ impl<'a> Model<'a> {
         result
     }
 
-    pub(super) fn gather_admission(&mut self) {
-        self.cordons = (0..self.nodes.len()).map(|turn| self.cordon(turn)).collect();
-        for index in self.controllers.ids() {
-            if let Some(template) = self.controllers[index].template
-                && self.controllers[index].when.is_some()
-            {
-                self.admit_replacements(index, template);
-            }
-        }
-        for index in self.candidates.ids() {
-            if self.leaves(&self.candidates[index]) {
-                self.admit_removal(index);
-            }
-        }
-        let unasked = self.snapshot.answers.unasked.iter();
-        self.gaps.extend(unasked.map(|unasked| Gap::undecided(&unasked.what, &unasked.why)));
-    }
-
     /// The calls by which a replacement comes to serve.
-    fn admit_replacements(&mut self, index: ControllerId, template: Incoming<'a>) {
+    fn start(&mut self, index: ControllerId) -> Start {
+        let controller = &self.owners.controllers[index];
+        let Some(template) = controller.template.filter(|_| controller.when.is_some()) else {
+            return Start::default();
+        };
         let none = StringMap::new();
         let (namespace, labels) = (template.namespace, template.labels);
         let mut creation = self.calls([Request::pod(Operation::Create, "", namespace, labels)]);
@@ -81,10 +132,12 @@ impl<'a> Model<'a> {
             resource: "endpointslices",
             ..Request::pod(Operation::Update, "", namespace, &none)
         }]);
-        let mut obstacles = creation::obstacles(self.snapshot, namespace, labels, template.spec);
-        let quotas = self.ration(index, template);
-        let replaced = self.candidates.iter().find(|pod| pod.controller == Some(index));
-        match replaced.and_then(|replaced| self.snapshot.answers.replacement(replaced.pod)) {
+        let mut obstacles =
+            creation::obstacles(self.evicted.snapshot, namespace, labels, template.spec);
+        let (charge, quotas) = self.ration(index, template);
+        let replaced = controller.members.first().map(|pod| &self.evicted.candidates[*pod]);
+        match replaced.and_then(|replaced| self.evicted.snapshot.answers.replacement(replaced.pod))
+        {
             Some(Replacement::Denied(denied)) => {
                 obstacles = vec![Obstacle::Refused(denied.message.clone())];
             }
@@ -93,58 +146,75 @@ impl<'a> Model<'a> {
             None => obstacles.extend(quotas),
         }
         self.gaps.extend(creation.heed(obstacles, Class::Replacements));
-        let controller = &mut self.controllers[index];
-        controller.creation = creation;
-        controller.binding = binding;
-        controller.status = status;
-        controller.endpoints = endpoints;
+        Start { creation, binding, status, endpoints, charge }
     }
 
     /// The calls by which a pod goes.
-    fn admit_removal(&mut self, index: CandidateId) {
-        let pod = self.candidates[index].pod;
+    fn removal(&mut self, index: CandidateId) -> Removal<'a> {
+        if !self.evicted.leaves(&self.evicted.candidates[index]) {
+            return Removal::default();
+        }
+        let pod = self.evicted.candidates[index].pod;
         let (namespace, labels) = (&pod.metadata.namespace, &pod.metadata.labels);
         let update = Request::pod(Operation::Update, "", namespace, labels);
         let status = Request::pod(Operation::Update, "status", namespace, labels);
         let delete = Request::pod(Operation::Delete, "", namespace, labels);
         let none = StringMap::new();
         let evict = Request::pod(Operation::Create, "eviction", namespace, &none);
-        let by_eviction = !self.candidates[index].victim && !self.flags.disable_eviction;
+        let by_eviction =
+            !self.evicted.candidates[index].victim && !self.evicted.flags.disable_eviction;
         let mut eviction = match by_eviction {
             true => self.calls([evict].into_iter().chain(self.charge_budget(index))),
             // The scheduler writes why, and deletes it
             // (`pkg/scheduler/framework/preemption/executor.go`).
-            false if self.candidates[index].victim => self.calls([status, delete]),
+            false if self.evicted.candidates[index].victim => self.calls([status, delete]),
             false => self.calls([delete]),
         };
-        if by_eviction {
-            self.candidates[index].moved_by = self.moved_by(pod);
-            self.candidates[index].judged_by = self.judged_by(pod);
-        }
+        let (moved_by, judged_by) =
+            if by_eviction { (self.moved_by(pod), self.judged_by(pod)) } else { (None, None) };
         let mut end = self.calls([status, delete]);
         let requested = |what: &str| format!("{what} pods of namespace {namespace}");
-        let may_deny = |request, what| creation::may_deny(self.snapshot, request, &requested(what));
+        let may_deny =
+            |request, what| creation::may_deny(self.evicted.snapshot, request, &requested(what));
         let mut denials = may_deny(&status, "the end of");
         denials.extend(may_deny(&delete, "the deletion of"));
         if !pod.metadata.finalizers.is_empty() {
             denials.extend(may_deny(&update, "an update of"));
         }
         let mut gaps = end.heed(denials, Class::Calls);
-        if by_eviction && self.snapshot.answers.eviction(pod).is_none() {
+        if by_eviction && self.evicted.snapshot.answers.eviction(pod).is_none() {
             gaps.extend(eviction.heed(may_deny(&evict, "the eviction of"), Class::Calls));
         }
         self.gaps.extend(gaps);
         let update = self.calls([update]);
-        let candidate = &mut self.candidates[index];
-        (candidate.eviction, candidate.update, candidate.end) = (eviction, update, end);
-        self.heed_answer(index);
+        let removal = Removal { eviction, judged_by, moved_by, denied: None, update, end };
+        // What the API server answered stands above what could be told without it.
+        match self
+            .evicted
+            .snapshot
+            .answers
+            .eviction(pod)
+            .filter(|_| !self.evicted.candidates[index].victim)
+        {
+            None => removal,
+            Some(Ok(())) => Removal { moved_by: None, judged_by: None, ..removal },
+            Some(Err(denied)) => {
+                // Of an operator that refuses until it has moved the pod, more is known than that.
+                let known = moved_by.is_some_and(|(_, webhook)| webhook.retried());
+                let denied = Some(denied).filter(|denied| !(known && denied.retried()));
+                Removal { denied, judged_by: None, ..removal }
+            }
+        }
     }
 
     /// An eviction that costs an allowance writes the budget's status.
     fn charge_budget(&self, index: CandidateId) -> Option<Request<'a>> {
-        let candidate = &self.candidates[index];
-        let [budget] = candidate.budgets[..] else { return None };
-        let costs = candidate.pod.ready() && !self.ignores_budgets(candidate);
+        let candidate = &self.evicted.candidates[index];
+        let [budget] = self.budgets.ids_where(|budget| budget.candidates.contains(&index))[..]
+        else {
+            return None;
+        };
+        let costs = candidate.pod.ready() && !self.evicted.ignores_budgets(candidate);
         let meta = &self.budgets[budget].budget.metadata;
         costs.then(|| Request {
             group: "policy",
@@ -153,35 +223,17 @@ impl<'a> Model<'a> {
         })
     }
 
-    /// What the API server answered to the eviction stands above what could be told without it. Of
-    /// an operator that refuses until it has moved the pod, more is known than the refusal.
-    fn heed_answer(&mut self, index: CandidateId) {
-        let candidate = &mut self.candidates[index];
-        match self.snapshot.answers.eviction(candidate.pod).filter(|_| !candidate.victim) {
-            None => {}
-            Some(Ok(())) => {
-                (candidate.moved_by, candidate.judged_by) = (None, None);
-            }
-            Some(Err(denied)) => {
-                candidate.judged_by = None;
-                let known = candidate.moved_by.is_some_and(|(_, webhook)| webhook.retried());
-                candidate.denied = Some(denied).filter(|denied| !(known && denied.retried()));
-            }
-        }
-    }
-
     /// The operator whose webhook refuses the eviction of a pod, as long as that is served.
-    pub(super) fn moved_by(
-        &self,
-        pod: &Pod,
-    ) -> Option<(&'static Operator, &'static EvictionWebhook)> {
+    fn moved_by(&self, pod: &Pod) -> Option<(&'static Operator, &'static EvictionWebhook)> {
         let none = StringMap::new();
         let request = Request::pod(Operation::Create, "eviction", &pod.metadata.namespace, &none);
-        self.hooks.iter().find_map(|hook| {
+        self.serving.hooks.iter().find_map(|hook| {
             let webhook = hook.configured.webhook;
             let found = operators::answer(&webhook.name, pod)?;
-            let answers = hook.backend.is_none_or(|backend| self.backends[backend].before() > 0);
-            let called = !matches!(admission::called(self.snapshot, webhook, &request), Called::No);
+            let answers =
+                hook.backend.is_none_or(|backend| self.serving.backends[backend].before() > 0);
+            let called =
+                !matches!(admission::called(self.evicted.snapshot, webhook, &request), Called::No);
             (answers && called).then_some(found)
         })
     }
@@ -193,23 +245,26 @@ impl<'a> Model<'a> {
     fn judged_by(&self, pod: &Pod) -> Option<WebhookId> {
         let none = StringMap::new();
         let request = Request::pod(Operation::Create, "eviction", &pod.metadata.namespace, &none);
-        self.hooks.find(|hook| {
+        self.serving.hooks.find(|hook| {
             let webhook = hook.configured.webhook;
             let mut resources = webhook.rules.iter().flat_map(|rule| &rule.resources);
             let known = operators::OPERATORS.iter().filter_map(|known| known.webhook.as_ref());
             resources.any(|resource| matches!(resource.as_str(), "pods/eviction" | "*/eviction"))
                 && !known.into_iter().any(|known| known.name == webhook.name)
                 && hook.backend.map_or(hook.url.is_some(), |backend| {
-                    let backend = &self.backends[backend];
+                    let backend = &self.serving.backends[backend];
                     backend.broken.is_none() && backend.before() > 0
                 })
-                && !matches!(admission::called(self.snapshot, webhook, &request), Called::No)
+                && !matches!(
+                    admission::called(self.evicted.snapshot, webhook, &request),
+                    Called::No
+                )
         })
     }
 
     /// The patch that cordons a node; nothing is asked where it is cordoned already.
     fn cordon(&mut self, turn: usize) -> ApiCall {
-        let node = self.placement.node(self.nodes[turn]).node();
+        let node = self.evicted.placement.node(self.evicted.nodes[turn]).node();
         if node.spec.unschedulable {
             return ApiCall::default();
         }
@@ -222,29 +277,26 @@ impl<'a> Model<'a> {
 
     /// Puts the replacements of a controller under the quotas of their namespace; what these
     /// refuse, or may, for good.
-    pub(super) fn ration(&mut self, index: ControllerId, template: Incoming<'a>) -> Vec<Obstacle> {
+    fn ration(&mut self, index: ControllerId, template: Incoming<'a>) -> (Charge, Vec<Obstacle>) {
         let namespace = template.namespace;
-        let quotas = match quota::quotas(self.snapshot, namespace) {
+        let quotas = match quota::quotas(self.evicted.snapshot, namespace) {
             Ok(quotas) => quotas,
             Err(missing) => {
                 let what = format!("whether a quota of namespace {namespace} refuses replacements");
-                return vec![Obstacle::Unread { what, missing }];
+                return (Charge::none(), vec![Obstacle::Unread { what, missing }]);
             }
         };
         if quotas.is_empty() {
-            return Vec::new();
+            return (Charge::none(), Vec::new());
         }
         let charge = match Charge::of(template.spec, false) {
             Ok(charge) => charge,
             Err(error) => {
-                return vec![quota::unknown(
-                    namespace,
-                    &quotas[0].metadata.name,
-                    error.to_string(),
-                )];
+                let name = &quotas[0].metadata.name;
+                return (Charge::none(), vec![quota::unknown(namespace, name, error.to_string())]);
             }
         };
-        self.controllers[index].charge = charge;
+
         let mut obstacles = Vec::new();
         for found in quotas {
             let name = &found.metadata.name;
@@ -275,19 +327,20 @@ impl<'a> Model<'a> {
             });
             self.quotas[position].controllers.push(index);
         }
-        obstacles
+        (charge, obstacles)
     }
 
     /// The candidates that a quota charges. One that is overdue may be charged no more, and so
     /// gives nothing back.
-    pub(super) fn charged(&self, quota: &Quota<'_>, namespace: &str) -> Vec<(CandidateId, Charge)> {
-        self.candidates
+    fn charged(&self, quota: &Quota<'_>, namespace: &str) -> Vec<(CandidateId, Charge)> {
+        self.evicted
+            .candidates
             .with_ids()
-            .filter(|(_, candidate)| self.leaves(candidate))
+            .filter(|(_, candidate)| self.evicted.leaves(candidate))
             .filter_map(|(id, candidate)| {
                 let pod = candidate.pod;
                 let charged = pod.metadata.namespace == namespace
-                    && !self.is_overdue(pod)
+                    && !self.evicted.is_overdue(pod)
                     && quota.counts(&pod.spec) == Some(true);
                 let charge = Charge::of(&pod.spec, pod.finished()).ok();
                 charge.filter(|_| charged).map(|charge| (id, charge))

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::{Pod, StringMap};
+use crate::cluster::objects::{ApiService, CustomResourceDefinition, Pod};
 use crate::cluster::snapshot::Scope;
 use crate::findings::gap::{Class, Gap};
 use crate::kubernetes::admission::{self, Endpoint};
@@ -11,16 +11,36 @@ use crate::kubernetes::endpoints::{self, PodRoute, Route};
 use crate::kubernetes::host_ports;
 use crate::kubernetes::scheduling::Incoming;
 
-use super::super::ids::BackendId;
-use super::deletion_blockers::DeletionBlocker;
-use super::{Alive, Backend, Candidate, Hook, Model};
+use super::super::ids::{BackendId, WebhookId};
+use super::{Backend, Candidate, Evicted, Gaps, Hook, List, Owners};
 
-impl<'a> Model<'a> {
-    pub(super) fn gather_hooks(&mut self) {
-        if !self.removes_anything() {
-            return;
+/// What the API server calls, and the pods that answer it.
+pub(super) struct Serving<'p, 'a> {
+    evicted: &'p Evicted<'a>,
+    owners: &'p Owners<'p, 'a>,
+    pub backends: List<BackendId, Backend<'a>>,
+    pub hooks: List<WebhookId, Hook<'a>>,
+    pub apis: Vec<(&'a ApiService, BackendId)>,
+    pub conversions: Vec<(&'a CustomResourceDefinition, BackendId)>,
+    pub plain_services: Vec<BackendId>,
+    pub gaps: Gaps,
+}
+
+impl<'p, 'a> Serving<'p, 'a> {
+    pub fn of(evicted: &'p Evicted<'a>, owners: &'p Owners<'p, 'a>) -> Self {
+        let (backends, hooks, apis, conversions, plain_services, gaps) = Default::default();
+        let mut serving =
+            Self { evicted, owners, backends, hooks, apis, conversions, plain_services, gaps };
+        if evicted.removes_anything() {
+            serving.gather_hooks();
+            serving.gather_apis();
         }
-        let (configured, missing) = admission::webhooks(self.snapshot);
+        serving.gather_plain_services();
+        serving
+    }
+
+    fn gather_hooks(&mut self) {
+        let (configured, missing) = admission::webhooks(self.evicted.snapshot);
         for missing in missing {
             self.gaps
                 .insert(Gap::unread("which admission webhooks there are", &missing).decisive());
@@ -29,7 +49,7 @@ impl<'a> Model<'a> {
             let webhook = configured.webhook;
             if admission::fails_closed(webhook)
                 && webhook.namespace_selector.as_ref().is_some_and(admission::needs_labels)
-                && let Err(missing) = self.snapshot.namespaces.all()
+                && let Err(missing) = self.evicted.snapshot.namespaces.all()
             {
                 self.gaps.insert(
                     Gap::unread(
@@ -59,11 +79,11 @@ impl<'a> Model<'a> {
     /// What answers at a webhook's address, where that is a pod of the drained nodes: by
     /// the pod's own address, or by its node's and a port that it binds there. Whatever replaces
     /// the pod elsewhere has another address.
-    pub(super) fn behind(&mut self, url: &str, host: &str) -> Option<BackendId> {
+    fn behind(&mut self, url: &str, host: &str) -> Option<BackendId> {
         let port =
             url.parse::<http::Uri>().ok().and_then(|parsed| parsed.port_u16()).unwrap_or(443);
         let candidates =
-            self.candidates.ids_where(|candidate| self.answers_at(candidate, host, port));
+            self.evicted.candidates.ids_where(|candidate| self.answers_at(candidate, host, port));
         if candidates.is_empty() {
             return None;
         }
@@ -72,8 +92,8 @@ impl<'a> Model<'a> {
 
     /// Whether a pod that may go answers at a port of a host.
     fn answers_at(&self, candidate: &Candidate<'_>, host: &str, port: u16) -> bool {
-        let (pod, node) = (candidate.pod, self.placement.node(candidate.node).node());
-        if !self.leaves(candidate) || !pod.ready() {
+        let (pod, node) = (candidate.pod, self.evicted.placement.node(candidate.node).node());
+        if !self.evicted.leaves(candidate) || !pod.ready() {
             return false;
         }
         let mut addresses = node.status.addresses.iter();
@@ -84,11 +104,8 @@ impl<'a> Model<'a> {
             || is_node && ports.any(|bound| bound.port == port && bound.protocol == "TCP")
     }
 
-    pub(super) fn gather_apis(&mut self) {
-        if !self.removes_anything() {
-            return;
-        }
-        match self.snapshot.api_services.all() {
+    fn gather_apis(&mut self) {
+        match self.evicted.snapshot.api_services.all() {
             Ok(apis) => {
                 for api in apis {
                     if let Some(service) = &api.spec.service {
@@ -104,7 +121,7 @@ impl<'a> Model<'a> {
                     .insert(Gap::unread("which aggregated APIs there are", &missing).decisive());
             }
         }
-        match self.snapshot.custom_resources.all() {
+        match self.evicted.snapshot.custom_resources.all() {
             Ok(definitions) => {
                 for definition in definitions {
                     let service = definition
@@ -133,7 +150,7 @@ impl<'a> Model<'a> {
     }
 
     /// What answers at a Service's port.
-    pub fn backend_of(&mut self, namespace: &str, name: &str, port: Option<i64>) -> BackendId {
+    fn backend_of(&mut self, namespace: &str, name: &str, port: Option<i64>) -> BackendId {
         if let Some(known) = self.backends.find(|backend| {
             backend.namespace == namespace && backend.name == name && backend.port == port
         }) {
@@ -145,15 +162,15 @@ impl<'a> Model<'a> {
             port,
             ..Backend::default()
         };
-        match endpoints::route(self.snapshot, namespace, name, port) {
+        match endpoints::route(self.evicted.snapshot, namespace, name, port) {
             Route::Pods(route) => self.back(&mut backend, &route),
             Route::Slices(ready) => {
                 for endpoint in ready {
                     let mine = |candidate: &Candidate<'_>| {
-                        self.leaves(candidate)
+                        self.evicted.leaves(candidate)
                             && endpoints::is_pod(endpoint, namespace, candidate.pod)
                     };
-                    match self.candidates.find(mine) {
+                    match self.evicted.candidates.find(mine) {
                         Some(candidate) => backend.candidates.push(candidate),
                         None => {
                             backend.others.push(endpoint.node_name.as_deref().unwrap_or_default())
@@ -179,53 +196,61 @@ impl<'a> Model<'a> {
             // Without the Service its pods are not known, but they are in its namespace; endpoints
             // may be anywhere.
             let mine = |candidate: &Candidate<'_>| {
-                self.leaves(candidate) && candidate.pod.metadata.namespace == *namespace
+                self.evicted.leaves(candidate) && candidate.pod.metadata.namespace == *namespace
             };
-            let decisive = missing.kind == Kind::EndpointSlice || self.candidates.iter().any(mine);
+            let decisive =
+                missing.kind == Kind::EndpointSlice || self.evicted.candidates.iter().any(mine);
             self.gaps.insert(if decisive { gap.decisive() } else { gap });
         }
     }
 
-    pub(super) fn back(&self, backend: &mut Backend<'a>, route: &PodRoute<'a>) {
+    fn back(&self, backend: &mut Backend<'a>, route: &PodRoute<'a>) {
         if let Err(missing) =
-            self.snapshot.pods.covered(&Scope::Namespace(backend.namespace.clone()))
+            self.evicted.snapshot.pods.covered(&Scope::Namespace(backend.namespace.clone()))
         {
             backend.unknown = Some(missing);
             return;
         }
-        for pod in self.before.answering(route).iter().map(|pod| self.before.pod(*pod)) {
-            match self
-                .candidate_of(pod)
-                .filter(|candidate| self.leaves(&self.candidates[*candidate]))
-            {
+        for pod in
+            self.evicted.before.answering(route).iter().map(|pod| self.evicted.before.pod(*pod))
+        {
+            match self.evicted.leaving(pod) {
                 Some(candidate) => backend.candidates.push(candidate),
                 // Nobody answers on a silent node, though its pods are Ready until the node
                 // controller says otherwise.
-                None if !self.before.node_answers(pod) => {}
+                None if !self.evicted.before.node_answers(pod) => {}
                 None => backend.others.push(pod.node().unwrap_or_default()),
             }
         }
         let selects = |template: Incoming<'_>| {
             route.selects(template.namespace, template.labels, template.spec)
         };
-        backend.controllers =
-            self.controllers.ids_where(|controller| controller.template.is_some_and(selects));
+        backend.controllers = self
+            .owners
+            .controllers
+            .ids_where(|controller| controller.template.is_some_and(selects));
     }
 
-    pub(super) fn gather_plain_services(&mut self) {
+    fn gather_plain_services(&mut self) {
         let namespaces: BTreeSet<&str> = self
+            .evicted
             .candidates
             .iter()
-            .filter(|candidate| self.leaves(candidate))
+            .filter(|candidate| self.evicted.leaves(candidate))
             .map(|candidate| candidate.pod.metadata.namespace.as_str())
             .collect();
         let mut wanted = Vec::new();
         for namespace in namespaces {
             let here = |pod: &&Pod| pod.metadata.namespace == namespace;
-            let pods: Vec<&Pod> =
-                self.candidates.iter().map(|candidate| candidate.pod).filter(here).collect();
+            let pods: Vec<&Pod> = self
+                .evicted
+                .candidates
+                .iter()
+                .map(|candidate| candidate.pod)
+                .filter(here)
+                .collect();
             // Only information hangs on a plain Service: not reading it changes no verdict.
-            let Ok(services) = self.snapshot.services.in_namespace(namespace) else {
+            let Ok(services) = self.evicted.snapshot.services.in_namespace(namespace) else {
                 continue;
             };
             for service in services {
@@ -248,56 +273,4 @@ impl<'a> Model<'a> {
             self.plain_services.push(backend);
         }
     }
-
-    pub(super) fn gather_alive(&mut self) {
-        // To find them takes a look at every pod.
-        let mut deletion_blockers =
-            self.candidates.iter().flat_map(|candidate| &candidate.deletion_blockers);
-        if !deletion_blockers.any(|blocker| matches!(blocker, DeletionBlocker::Kueue { .. })) {
-            return;
-        }
-        self.kueue = self.alive(&is_kueue);
-        self.worker = self.alive(&is_worker);
-    }
-
-    pub(super) fn alive(&self, is: &dyn Fn(&StringMap) -> bool) -> Alive {
-        let mut alive = Alive {
-            controllers: self.controllers.ids_where(|controller| {
-                controller.template.is_some_and(|template| is(template.labels))
-            }),
-            unsure: self.snapshot.pods.all().is_err(),
-            ..Alive::default()
-        };
-        // Its controllers start once it is Ready, and one of which none ever was does not become
-        // so.
-        let running: Vec<&Pod> = self
-            .snapshot
-            .pods
-            .seen()
-            .iter()
-            .filter(|pod| is(&pod.metadata.labels) && self.snapshot.runs(pod))
-            .collect();
-        if running.iter().any(|pod| pod.ready()) {
-            for pod in running {
-                match self
-                    .candidate_of(pod)
-                    .filter(|candidate| self.leaves(&self.candidates[*candidate]))
-                {
-                    Some(candidate) => alive.candidates.push(candidate),
-                    None => alive.others += 1,
-                }
-            }
-        }
-        alive
-    }
-}
-
-pub(super) fn is_kueue(labels: &StringMap) -> bool {
-    labels.text("app.kubernetes.io/name") == Some("kueue")
-        && labels.text("control-plane") == Some("controller-manager")
-}
-
-pub(super) fn is_worker(labels: &StringMap) -> bool {
-    labels.text("app.kubernetes.io/part-of") == Some("gpustack-operator")
-        && matches!(labels.text("app.kubernetes.io/component"), Some("operator" | "worker"))
 }

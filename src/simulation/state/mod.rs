@@ -286,7 +286,7 @@ impl<'a> State<'a> {
         let reportable = self.replacements.ids_where(|replacement| {
             !replacement.reported
                 && matches!(replacement.progress, Progress::Placed { .. })
-                && self.admits(model, &model.controllers[replacement.controller].status)
+                && self.admits(model, &model.controllers[replacement.controller].start.status)
         });
         for index in reportable {
             self.replacements[index].reported = true;
@@ -295,7 +295,7 @@ impl<'a> State<'a> {
         let publishable = self.replacements.ids_where(|replacement| {
             !replacement.published
                 && replacement.reported
-                && self.admits(model, &model.controllers[replacement.controller].endpoints)
+                && self.admits(model, &model.controllers[replacement.controller].start.endpoints)
         });
         for index in publishable {
             self.replacements[index].published = true;

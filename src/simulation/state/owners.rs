@@ -71,7 +71,7 @@ impl<'a> State<'a> {
 
     /// Whether the API server refuses a new pod of a controller now.
     pub fn creation_refused(&self, model: &Model<'a>, controller: ControllerId) -> bool {
-        let creation = &model.controllers[controller].creation;
+        let creation = &model.controllers[controller].start.creation;
         !self.admits_at_once(model, creation) || self.over_quota(model, controller).is_some()
     }
 
@@ -79,7 +79,7 @@ impl<'a> State<'a> {
     pub fn over_quota(&self, model: &Model<'a>, controller: ControllerId) -> Option<String> {
         let mut quotas =
             model.quotas.iter().filter(|rationed| rationed.controllers.contains(&controller));
-        let charge = &model.controllers[controller].charge;
+        let charge = &model.controllers[controller].start.charge;
         quotas.find_map(|rationed| rationed.quota.exceeded(&self.charged(model, rationed), charge))
     }
 
@@ -91,7 +91,7 @@ impl<'a> State<'a> {
                 && replacement.progress != Progress::NotCreated
                 && rationed.controllers.contains(&replacement.controller)
             {
-                since.add(&model.controllers[replacement.controller].charge);
+                since.add(&model.controllers[replacement.controller].start.charge);
             }
         }
         for (candidate, charge) in &rationed.candidates {

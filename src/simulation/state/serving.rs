@@ -40,7 +40,7 @@ impl<'a> State<'a> {
 
     /// Whether a webhook that judges evictions refuses that of a candidate.
     pub fn refused_by_judge(&self, model: &Model<'a>, candidate: CandidateId) -> bool {
-        let judge = model.candidates[candidate].judged_by;
+        let judge = model.candidates[candidate].removal.judged_by;
         self.judges_refuse && judge.is_some_and(|judge| !self.down(model, judge))
     }
 
@@ -51,7 +51,7 @@ impl<'a> State<'a> {
         candidate: CandidateId,
         blocker: &DeletionBlocker,
     ) -> bool {
-        let update = &model.candidates[candidate].update;
+        let update = &model.candidates[candidate].removal.update;
         let admitted = || self.admits(model, update);
         match blocker {
             DeletionBlocker::JobTracking => admitted(),
@@ -80,7 +80,7 @@ impl<'a> State<'a> {
 
     /// Whether the API server lets replacements of a controller have their nodes now.
     pub fn admits_binding(&self, model: &Model<'a>, controller: ControllerId) -> bool {
-        let binding = &model.controllers[controller].binding;
+        let binding = &model.controllers[controller].start.binding;
         match self.termination_grace {
             TerminationGrace::UntilCreated => self.admits(model, binding),
             TerminationGrace::No | TerminationGrace::UntilBound => {
@@ -103,7 +103,7 @@ impl<'a> State<'a> {
     /// Whether the kubelet can report the end of a pod: a pod of the same round may end before the
     /// webhook's last backend is out of its endpoints, but not that backend itself.
     fn admits_end(&self, model: &Model<'a>, candidate: CandidateId) -> bool {
-        self.admits_where(model, &model.candidates[candidate].end, |hook| {
+        self.admits_where(model, &model.candidates[candidate].removal.end, |hook| {
             self.lingering(model, hook) && !answering(model, hook).contains(&candidate)
         })
     }
