@@ -8,7 +8,7 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{APPLIED, HorizontalPodAutoscaler, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Remedy, Severity, Verdict};
+use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
 use crate::findings::gap::Gap;
 use crate::findings::kubectl::Kubectl;
 use crate::gpustack::accelerators::is_accelerator;
@@ -18,12 +18,12 @@ use crate::kubernetes::scheduling::{NodeState, Placement, requests};
 use crate::kubernetes::workloads;
 use crate::operators;
 use crate::report::accelerators::{
-    AcceleratorCount, AcceleratorNode, AcceleratorStatus, AcceleratorWorkload,
+    AcceleratorCount, AcceleratorNode, AcceleratorStatus, AcceleratorWorkload, Accelerators,
 };
-use crate::report::document::{Header, ReplacementOutcome};
+use crate::report::document::ReplacementOutcome;
 use crate::simulation::before::Before;
 
-use super::assessed::{Request, conclude, header};
+use super::assessed::{Request, header, view};
 use super::drain::preflight;
 use super::{finding, listed, object};
 
@@ -72,14 +72,9 @@ pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &Request) -> Accel
     }
     found.extend(autoscalers(snapshot, &request.kubectl));
     let about = object("Namespace", "", "default");
-    let (findings, not_assessed, provided) = conclude(found, &gaps, &about, request);
-    AcceleratorStatus {
-        header: Header { provided, ..header("AcceleratorStatus", snapshot, None) },
-        verdict: Verdict::of(&findings),
-        findings,
-        nodes: rows,
-        not_assessed,
-    }
+    let rows = Accelerators { nodes: rows };
+    let header = header("AcceleratorStatus", snapshot, None);
+    view(header, rows, found, &gaps, &about, request)
 }
 
 /// What of a pod's requests are accelerators.

@@ -15,6 +15,7 @@ use crate::findings::provided::Provided;
 use crate::gpustack::install::Install;
 use crate::kubernetes::versions;
 use crate::report::document::{API_VERSION, ClusterInfo, Header, InstallInfo};
+use crate::report::view::View;
 use crate::report::words::{NAMED, some_of};
 
 use super::{finding, object};
@@ -155,6 +156,20 @@ pub fn conclude(
     let provided = Provided::new(Told::conditions(&told, "a workload"), &findings)
         .filter(|_| Verdict::of(&findings) == Verdict::Unknown);
     (findings, Told::entries(&told), provided)
+}
+
+/// The document of a view.
+pub fn view<T>(
+    header: Header,
+    rows: T,
+    findings: Vec<Finding>,
+    gaps: &BTreeSet<Gap>,
+    about: &ObjectRef,
+    request: &Request,
+) -> View<T> {
+    let (findings, not_assessed, provided) = conclude(findings, gaps, about, request);
+    let (header, verdict) = (Header { provided, ..header }, Verdict::of(&findings));
+    View { header, verdict, findings, rows, not_assessed }
 }
 
 /// What every document starts with.

@@ -11,10 +11,11 @@ use crate::findings::finding::{Certainty, Finding, ObjectRef, Remedy, Severity, 
 use crate::findings::gap::Gap;
 use crate::findings::kubectl::Kubectl;
 use crate::kubernetes::control_plane::{self, ControlPlane, Store, host, node_at};
-use crate::report::control_plane::{ControlPlaneNode, ControlPlaneStatus, Reboot, StoreInfo};
-use crate::report::document::Header;
+use crate::report::control_plane::{
+    ControlPlaneNode, ControlPlaneStatus, Members, Reboot, StoreInfo,
+};
 
-use super::assessed::{Request, Told, conclude, header, sort, unknowns};
+use super::assessed::{Request, Told, header, sort, unknowns, view};
 use super::{finding, listed, object};
 
 /// Prints what a new control-plane node runs to join, on one that is there.
@@ -50,16 +51,13 @@ pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &Request) -> Contr
         }
     }
     let about = object("Namespace", "", "kube-system");
-    let (findings, not_assessed, provided) = conclude(findings, &gaps, &about, request);
-    ControlPlaneStatus {
-        header: Header { provided, ..header("ControlPlane", snapshot, None) },
-        verdict: Verdict::of(&findings),
-        findings,
+    let rows = Members {
         store: store(found.as_ref().ok()),
         nodes: found.as_ref().map_or_else(|_| Vec::new(), |plane| rows(snapshot, plane, kubectl)),
         reboot: (!nodes.is_empty()).then(|| reboot(snapshot, found.as_ref(), nodes, kubectl)),
-        not_assessed,
-    }
+    };
+    let header = header("ControlPlane", snapshot, None);
+    view(header, rows, findings, &gaps, &about, request)
 }
 
 pub(super) fn store(plane: Option<&ControlPlane<'_>>) -> StoreInfo {

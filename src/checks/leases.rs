@@ -5,16 +5,17 @@ use std::collections::BTreeSet;
 use crate::cluster::objects::{Lease, Pod};
 use crate::cluster::snapshot::{Reason, Snapshot};
 use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Remedy, Severity, Verdict};
+use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
 use crate::findings::gap::Gap;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
 use crate::kubernetes::leases::{self, Holder, HolderForm};
-use crate::report::document::Header;
-use crate::report::leases::{LeaseHolder, LeaseRow, LeaseStatus, MissingLease, NoSuccessor};
+use crate::report::leases::{
+    LeaseHolder, LeaseRow, LeaseStatus, Leases, MissingLease, NoSuccessor,
+};
 use crate::report::placement::ReplicaState;
 
-use super::assessed::{Request, conclude, header, no_install};
+use super::assessed::{Request, header, no_install, view};
 use super::standing::facts::{Facts, FoundElection, Workload};
 use super::standing::{self, Topic};
 use super::{finding, object};
@@ -56,8 +57,6 @@ fn judge(
     if request.all {
         found.extend(held_from_before(&facts));
     }
-    let (findings, not_assessed, provided) =
-        conclude(found, &gaps(&facts, install, request.all, every), &about, request);
     let mut rows = Vec::new();
     let mut missing = Vec::new();
     for workload in &facts.workloads {
@@ -92,10 +91,7 @@ fn judge(
             })
             .map(|lease| row(&facts, lease, None)),
     );
-    LeaseStatus {
-        header: Header { provided, ..header("LeaseStatus", snapshot, install) },
-        verdict: Verdict::of(&findings),
-        findings,
+    let rows = Leases {
         leases: rows,
         missing,
         without_election: facts
@@ -107,8 +103,9 @@ fn judge(
             })
             .map(Workload::reference)
             .collect(),
-        not_assessed,
-    }
+    };
+    let header = header("LeaseStatus", snapshot, install);
+    view(header, rows, found, &gaps(&facts, install, request.all, every), &about, request)
 }
 
 /// Leases outside of the install that a pod of before holds, though its workload runs.

@@ -3,14 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::snapshot::Snapshot;
-use crate::findings::finding::Verdict;
 use crate::findings::gap::Gap;
 use crate::gpustack::install::Install;
 use crate::kubernetes::allowance::{Ever, Review};
-use crate::report::budgets::{BudgetRow, BudgetStatus, ComponentBudgets, PodBudgets};
-use crate::report::document::Header;
+use crate::report::budgets::{BudgetRow, BudgetStatus, Budgets, ComponentBudgets, PodBudgets};
 
-use super::assessed::{Request, conclude, header, no_install};
+use super::assessed::{Request, header, no_install, view};
 use super::budgets::demand;
 use super::object;
 use super::standing::facts::Facts;
@@ -61,8 +59,6 @@ pub fn assess(
         || object("Namespace", "", "default"),
         |install| object("Namespace", "", install.namespace),
     );
-    let (findings, not_assessed, provided) =
-        conclude(standing::findings(Topic::Budgets, &facts), &gaps, &about, request);
     let mut over: BTreeMap<(&str, &str), PodBudgets> = BTreeMap::new();
     for review in reviews {
         for pod in review.pods() {
@@ -75,10 +71,7 @@ pub fn assess(
             entry.budgets.push(review.budget.metadata.name.clone());
         }
     }
-    BudgetStatus {
-        header: Header { provided, ..header("BudgetStatus", snapshot, install) },
-        verdict: Verdict::of(&findings),
-        findings,
+    let rows = Budgets {
         components: facts
             .workloads
             .iter()
@@ -96,8 +89,9 @@ pub fn assess(
         budgets: reviews.iter().map(row).collect(),
         elsewhere: snapshot.budgets.seen().len().saturating_sub(reviews.len()),
         pods: over.into_values().collect(),
-        not_assessed,
-    }
+    };
+    let header = header("BudgetStatus", snapshot, install);
+    view(header, rows, standing::findings(Topic::Budgets, &facts), &gaps, &about, request)
 }
 
 fn row(review: &Review<'_>) -> BudgetRow {

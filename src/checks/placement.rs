@@ -4,20 +4,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::objects::{DaemonSet, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
-use crate::findings::finding::Verdict;
 use crate::findings::gap::Gap;
 use crate::gpustack::components::Loss;
 use crate::gpustack::install::Install;
 use crate::kubernetes::called::{self, Answering, CalledKind};
 use crate::kubernetes::leases::{self, Holder};
 use crate::kubernetes::surge::Surge;
-use crate::report::document::Header;
 use crate::report::placement::{
-    ComponentPlacement, DaemonSetCount, ElectionState, Leadership, LossOfNode, LossOfZone,
-    NodeState, Placement, Replica,
+    ComponentPlacement, Components, DaemonSetCount, ElectionState, Leadership, LossOfNode,
+    LossOfZone, NodeState, Placement, Replica,
 };
 
-use super::assessed::{Request, conclude, header};
+use super::assessed::{Request, header, view};
 use super::leases::{gap_after_loss, standbys};
 use super::standing::elections::gone;
 use super::standing::facts::{Facts, FoundElection, Workload, called_name, region, zone};
@@ -31,21 +29,20 @@ pub fn assess(snapshot: &Snapshot, install: Option<&Install<'_>>, request: &Requ
         || object("Namespace", "", "default"),
         |install| object("Namespace", "", install.namespace),
     );
-    let (findings, not_assessed, provided) = conclude(
+    let rows = Components {
+        components: facts.workloads.iter().map(|workload| component(&facts, workload)).collect(),
+        daemon_sets: facts.daemon_sets().map(daemon_set).collect(),
+        nodes: nodes(&facts),
+    };
+    let header = header("Placement", snapshot, install);
+    view(
+        header,
+        rows,
         standing::findings(Topic::Placement, &facts),
         &gaps(&facts, request.all),
         &about,
         request,
-    );
-    Placement {
-        header: Header { provided, ..header("Placement", snapshot, install) },
-        verdict: Verdict::of(&findings),
-        findings,
-        components: facts.workloads.iter().map(|workload| component(&facts, workload)).collect(),
-        daemon_sets: facts.daemon_sets().map(daemon_set).collect(),
-        nodes: nodes(&facts),
-        not_assessed,
-    }
+    )
 }
 
 fn component<'a>(facts: &Facts<'a>, workload: &Workload<'a>) -> ComponentPlacement {

@@ -4,30 +4,20 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use crate::findings::finding::{Finding, NotAssessed, Verdict};
-
-use super::document::Header;
-use super::page::{Page, Report};
+use super::page::Page;
 use super::style::Tint;
 use super::table::{Cell, Table};
 use super::view;
 use super::words::{counted, some_of};
 
 /// What `gpu` prints.
+pub type AcceleratorStatus = view::View<Accelerators>;
+
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct AcceleratorStatus {
-    /// Common fields.
-    #[serde(flatten)]
-    pub header: Header,
-    /// Verdict.
-    pub verdict: Verdict,
-    /// Findings, worst first.
-    pub findings: Vec<Finding>,
+pub struct Accelerators {
     /// Nodes with accelerators, by name.
     pub nodes: Vec<AcceleratorNode>,
-    /// What was not assessed.
-    pub not_assessed: Vec<NotAssessed>,
 }
 
 /// A node with accelerators.
@@ -82,20 +72,20 @@ pub struct AcceleratorWorkload {
     pub replicas_on: Option<Vec<String>>,
 }
 
-impl Report for AcceleratorStatus {
-    fn page(&self, wide: bool) -> Page {
-        let good = match self.nodes.len() {
+impl view::Rows for Accelerators {
+    const TITLE: &str = "Accelerators";
+
+    fn good(doc: &AcceleratorStatus) -> String {
+        match doc.nodes.len() {
             0 => "No node advertises GPUs or other accelerators".to_owned(),
             nodes => format!(
                 "Every pod with accelerators on one of the {} fits on another node",
                 counted(nodes, "node")
             ),
-        };
-        let headline = view::headline(&self.header, self.verdict, &self.findings, &good, wide);
-        let mut page = Page::new("Accelerators");
-        let said = headline.text.clone();
-        page.section("", [headline.into()]);
-        page.findings(&self.findings, &said, wide);
+        }
+    }
+
+    fn show(doc: &AcceleratorStatus, page: &mut Page, _wide: bool) {
         let mut table = Table::new(
             &[
                 "NODE",
@@ -108,7 +98,7 @@ impl Report for AcceleratorStatus {
             ],
             6,
         );
-        for node in &self.nodes {
+        for node in &doc.nodes {
             let free: Vec<String> = node
                 .resources
                 .iter()
@@ -165,17 +155,10 @@ impl Report for AcceleratorStatus {
             }
         }
         page.section("Nodes", [table.into()]);
-        page.not_assessed(&self.not_assessed);
-        page.assumed(&self.header.assumed);
-        page
     }
 
     /// The nodes.
     fn names(&self) -> Vec<String> {
         self.nodes.iter().map(|node| format!("node/{}", node.node)).collect()
-    }
-
-    fn findings(&self) -> Option<&[Finding]> {
-        Some(&self.findings)
     }
 }

@@ -2,26 +2,18 @@
 
 use serde::Serialize;
 
-use crate::findings::finding::{Finding, NotAssessed, Verdict};
-
-use super::document::Header;
-use super::page::{Page, Prose, Report};
+use super::page::{Page, Prose};
 use super::style::Tint;
 use super::table::{Cell, Table};
 use super::view;
 use super::words::{NAMED, counted, some_of};
 
 /// What `pdb` prints.
+pub type BudgetStatus = view::View<Budgets>;
+
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct BudgetStatus {
-    /// Common fields.
-    #[serde(flatten)]
-    pub header: Header,
-    /// Verdict.
-    pub verdict: Verdict,
-    /// Findings, worst first.
-    pub findings: Vec<Finding>,
+pub struct Budgets {
     /// GPUStack's components with the budgets over them; with `--all` every workload of Deployments
     /// and StatefulSets too.
     pub components: Vec<ComponentBudgets>,
@@ -29,8 +21,6 @@ pub struct BudgetStatus {
     pub budgets: Vec<BudgetRow>,
     /// Pods under the budgets.
     pub pods: Vec<PodBudgets>,
-    /// What was not assessed.
-    pub not_assessed: Vec<NotAssessed>,
     /// How many more were read, of namespaces that were not asked about.
     #[serde(skip)]
     pub elsewhere: usize,
@@ -98,49 +88,40 @@ pub struct PodBudgets {
     pub budgets: Vec<String>,
 }
 
-impl Report for BudgetStatus {
-    fn page(&self, wide: bool) -> Page {
-        let mut headline =
-            view::headline(&self.header, self.verdict, &self.findings, &good(self), wide);
-        if self.elsewhere > 0 {
-            let others = counted(self.elsewhere, "PDB");
-            let text = format!("-A also shows {others} of other namespaces.");
-            headline.notes.push(Prose::text(text));
+impl view::Rows for Budgets {
+    const TITLE: &str = "Disruption budgets";
+
+    fn good(doc: &BudgetStatus) -> String {
+        let guarding: Vec<&BudgetRow> =
+            doc.budgets.iter().filter(|budget| !budget.selects.is_empty()).collect();
+        let open = guarding.iter().filter(|budget| budget.allowed_now > 0).count();
+        match (doc.budgets.len(), guarding.len()) {
+            (0, _) => {
+                "There is no PDB, so a drain may evict all pods of a workload at once".to_owned()
+            }
+            (_, all) if open == all => "Every PDB allows an eviction now".to_owned(),
+            (_, all) => format!(
+                "{open} of {all} PDBs allow an eviction now; the others do when all their pods are Ready"
+            ),
         }
-        let mut page = Page::new("Disruption budgets");
-        let said = headline.text.clone();
-        page.section("", [headline.into()]);
-        page.findings(&self.findings, &said, wide);
-        page.section("Budgets", [budgets(self, wide).into()]);
-        page.section("Without a budget", [without(self).into()]);
+    }
+
+    fn show(doc: &BudgetStatus, page: &mut Page, wide: bool) {
+        page.section("Budgets", [budgets(doc, wide).into()]);
+        page.section("Without a budget", [without(doc).into()]);
         if wide {
-            page.section("Pods", [pods(self).into()]);
+            page.section("Pods", [pods(doc).into()]);
         }
-        page.not_assessed(&self.not_assessed);
-        page.assumed(&self.header.assumed);
-        page
+        if doc.elsewhere > 0 {
+            let text =
+                format!("-A also shows {} of other namespaces.", counted(doc.elsewhere, "PDB"));
+            page.section("", [Prose::text(text).into()]);
+        }
     }
 
     /// The budgets.
     fn names(&self) -> Vec<String> {
         self.budgets.iter().map(|budget| format!("poddisruptionbudget/{}", budget.name)).collect()
-    }
-
-    fn findings(&self) -> Option<&[Finding]> {
-        Some(&self.findings)
-    }
-}
-
-fn good(doc: &BudgetStatus) -> String {
-    let guarding: Vec<&BudgetRow> =
-        doc.budgets.iter().filter(|budget| !budget.selects.is_empty()).collect();
-    let open = guarding.iter().filter(|budget| budget.allowed_now > 0).count();
-    match (doc.budgets.len(), guarding.len()) {
-        (0, _) => "There is no PDB, so a drain may evict all pods of a workload at once".to_owned(),
-        (_, all) if open == all => "Every PDB allows an eviction now".to_owned(),
-        (_, all) => format!(
-            "{open} of {all} PDBs allow an eviction now; the others do when all their pods are Ready"
-        ),
     }
 }
 

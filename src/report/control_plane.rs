@@ -2,9 +2,8 @@
 
 use serde::Serialize;
 
-use crate::findings::finding::{Finding, NotAssessed, Verdict};
+use crate::findings::finding::{Finding, Verdict};
 
-use super::document::Header;
 use super::page::{Block, Page, Prose, Report};
 use super::style::Tint;
 use super::table::{Cell, Table};
@@ -12,24 +11,17 @@ use super::view;
 use super::words::sentence;
 
 /// What `control-plane` prints.
+pub type ControlPlaneStatus = view::View<Members>;
+
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct ControlPlaneStatus {
-    /// Common fields.
-    #[serde(flatten)]
-    pub header: Header,
-    /// Verdict.
-    pub verdict: Verdict,
-    /// Findings, worst first.
-    pub findings: Vec<Finding>,
+pub struct Members {
     /// Where the API servers keep their objects.
     pub store: StoreInfo,
     /// The nodes with an API server or a vote, by name.
     pub nodes: Vec<ControlPlaneNode>,
     /// What the reboot of the nodes named takes; `null` where none was.
     pub reboot: Option<Reboot>,
-    /// What was not assessed.
-    pub not_assessed: Vec<NotAssessed>,
 }
 
 /// Where the API servers keep their objects.
@@ -93,10 +85,12 @@ impl Reboot {
     }
 }
 
-impl Report for ControlPlaneStatus {
-    fn page(&self, wide: bool) -> Page {
-        let store = &self.store;
-        let good = match store.kind {
+impl view::Rows for Members {
+    const TITLE: &str = "Control plane";
+
+    fn good(doc: &ControlPlaneStatus) -> String {
+        let store = &doc.store;
+        match store.kind {
             "etcd" => format!(
                 "{} of {} etcd members are up, and quorum needs {}. Reboot {} at a time",
                 store.up,
@@ -105,15 +99,13 @@ impl Report for ControlPlaneStatus {
                 store.up.saturating_sub(store.quorum)
             ),
             _ => store.text.clone(),
-        };
-        let headline = view::headline(&self.header, self.verdict, &self.findings, &good, wide);
-        let mut page = Page::new("Control plane");
-        let said = headline.text.clone();
-        page.section("", [headline.into()]);
-        page.findings(&self.findings, &said, wide);
+        }
+    }
+
+    fn show(doc: &ControlPlaneStatus, page: &mut Page, _wide: bool) {
         let mut table =
             Table::new(&["NODE", "ETCD", "API SERVER", "API ADDRESS", "IF REBOOTED"], 3);
-        for node in &self.nodes {
+        for node in &doc.nodes {
             let state = |state: &'static str| {
                 Cell::new(state).tinted((state == "down").then_some(Tint::Bad))
             };
@@ -136,7 +128,7 @@ impl Report for ControlPlaneStatus {
             );
         }
         page.section("Nodes", [table.into()]);
-        let together = self.reboot.as_ref().map(|reboot| {
+        let together = doc.reboot.as_ref().map(|reboot| {
             let text = reboot.text().unwrap_or("the control plane keeps working");
             Block::from(Prose::labelled(
                 "Rebooted together",
@@ -144,16 +136,10 @@ impl Report for ControlPlaneStatus {
             ))
         });
         page.section("Reboot", together);
-        page.not_assessed(&self.not_assessed);
-        page
     }
 
     /// The nodes.
     fn names(&self) -> Vec<String> {
         self.nodes.iter().map(|node| format!("node/{}", node.node)).collect()
-    }
-
-    fn findings(&self) -> Option<&[Finding]> {
-        Some(&self.findings)
     }
 }

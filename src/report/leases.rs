@@ -4,34 +4,24 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 
-use crate::findings::finding::{Finding, NotAssessed, Verdict};
-
-use super::document::Header;
-use super::page::{Block, Page, Prose, Report};
+use super::page::{Block, Page, Prose};
 use super::style::Tint;
 use super::table::{Cell, Table};
 use super::view;
 use super::words::{NAMED, some_of, span};
 
 /// What `leases` prints.
+pub type LeaseStatus = view::View<Leases>;
+
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct LeaseStatus {
-    /// Common fields.
-    #[serde(flatten)]
-    pub header: Header,
-    /// Verdict.
-    pub verdict: Verdict,
-    /// Findings, worst first.
-    pub findings: Vec<Finding>,
+pub struct Leases {
     /// Leases, those of components in their order, then the others by name.
     pub leases: Vec<LeaseRow>,
     /// Leases that should exist and do not.
     pub missing: Vec<MissingLease>,
     /// Workloads of components, `kind/name`, whose replicas elect nobody by their arguments.
     pub without_election: Vec<String>,
-    /// What was not assessed.
-    pub not_assessed: Vec<NotAssessed>,
 }
 
 /// A lease.
@@ -112,34 +102,28 @@ pub struct MissingLease {
     pub lock: &'static str,
 }
 
-impl Report for LeaseStatus {
-    fn page(&self, wide: bool) -> Page {
-        let good = if self.leases.is_empty() && self.missing.is_empty() {
+impl view::Rows for Leases {
+    const TITLE: &str = "Leases";
+
+    fn good(doc: &LeaseStatus) -> String {
+        let good = if doc.leases.is_empty() && doc.missing.is_empty() {
             "No leader election found"
-        } else if self.header.observed_at.is_some() {
+        } else if doc.header.observed_at.is_some() {
             "Every leader-election lease is held and renewed by a running pod"
         } else {
             "Every leader-election lease is held by a running pod (its age is unknown: the file has no timestamp)"
         };
-        let headline = view::headline(&self.header, self.verdict, &self.findings, good, wide);
-        let mut page = Page::new("Leases");
-        let said = headline.text.clone();
-        page.section("", [headline.into()]);
-        page.section("Leases", [leases(self, wide).into()]);
-        page.section("", notes(self));
-        page.findings(&self.findings, &said, wide);
-        page.not_assessed(&self.not_assessed);
-        page.assumed(&self.header.assumed);
-        page
+        good.to_owned()
+    }
+
+    fn show(doc: &LeaseStatus, page: &mut Page, wide: bool) {
+        page.section("Leases", [leases(doc, wide).into()]);
+        page.section("", notes(doc));
     }
 
     /// The leases.
     fn names(&self) -> Vec<String> {
         self.leases.iter().map(|lease| format!("lease/{}", lease.name)).collect()
-    }
-
-    fn findings(&self) -> Option<&[Finding]> {
-        Some(&self.findings)
     }
 }
 

@@ -4,34 +4,24 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use crate::findings::finding::{Finding, NotAssessed, Verdict};
-
-use super::document::Header;
-use super::page::{Block, Page, Prose, Report};
+use super::page::{Block, Page, Prose};
 use super::style::Tint;
 use super::table::{Cell, Table};
 use super::view;
 use super::words::{NAMED, sentence, some_of};
 
 /// What `placement` prints.
+pub type Placement = view::View<Components>;
+
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Placement {
-    /// Common fields.
-    #[serde(flatten)]
-    pub header: Header,
-    /// Verdict.
-    pub verdict: Verdict,
-    /// Findings, worst first.
-    pub findings: Vec<Finding>,
+pub struct Components {
     /// Components, or with `--all` every workload but DaemonSets and Jobs.
     pub components: Vec<ComponentPlacement>,
     /// DaemonSets, which no drain moves.
     pub daemon_sets: Vec<DaemonSetCount>,
     /// The nodes that hold replicas.
     pub nodes: Vec<NodeState>,
-    /// What was not assessed.
-    pub not_assessed: Vec<NotAssessed>,
 }
 
 /// Where a component's replicas are, and what losing a node would take.
@@ -249,26 +239,44 @@ pub struct NodeState {
     pub components: Vec<String>,
 }
 
-impl Report for Placement {
-    fn page(&self, wide: bool) -> Page {
-        let headline =
-            view::headline(&self.header, self.verdict, &self.findings, &good(self), wide);
-        let mut page = Page::new("Placement");
-        let said = headline.text.clone();
-        page.section("", [headline.into()]);
-        if wide {
-            page.section("Replicas", [replicas(self).into()]);
-            page.section("Losses", [losses(self).into()]);
-            page.section("Leaders", [elections(self).into()]);
+impl view::Rows for Components {
+    const TITLE: &str = "Placement";
+
+    /// What is good where nothing was found.
+    fn good(doc: &Placement) -> String {
+        let losses = || doc.components.iter().flat_map(|component| &component.loss_of_node);
+        let alone: Vec<String> = doc
+            .components
+            .iter()
+            .filter(|component| component.loss_of_node.iter().any(|loss| loss.left == 0))
+            .map(naming(doc))
+            .collect();
+        if doc.components.iter().all(|component| component.ready == 0) {
+            "no workload with a Ready replica was found".to_owned()
+        } else if let [only] = doc.nodes.as_slice() {
+            format!("nothing could be placed better, as {} is the only node", only.name)
+        } else if losses().any(|loss| !loss.unserved.is_empty()) {
+            "nothing that this cluster could place better was found".to_owned()
+        } else if alone.is_empty() {
+            "every workload keeps a Ready replica when any one node fails".to_owned()
         } else {
-            page.section("Components", [components(self).into()]);
+            format!(
+                "webhooks and APIs survive the loss of any one node; only one replica: {}",
+                some_of(&alone, NAMED)
+            )
         }
-        page.section("Nodes", [nodes(self, wide).into()]);
-        page.section("DaemonSets", legend(self, wide).into_iter().chain(daemon_sets(self)));
-        page.findings(&self.findings, &said, wide);
-        page.not_assessed(&self.not_assessed);
-        page.assumed(&self.header.assumed);
-        page
+    }
+
+    fn show(doc: &Placement, page: &mut Page, wide: bool) {
+        if wide {
+            page.section("Replicas", [replicas(doc).into()]);
+            page.section("Losses", [losses(doc).into()]);
+            page.section("Leaders", [elections(doc).into()]);
+        } else {
+            page.section("Components", [components(doc).into()]);
+        }
+        page.section("Nodes", [nodes(doc, wide).into()]);
+        page.section("DaemonSets", legend(doc, wide).into_iter().chain(daemon_sets(doc)));
     }
 
     /// The workloads.
@@ -277,35 +285,6 @@ impl Report for Placement {
             .iter()
             .map(|component| format!("{}/{}", component.kind.to_lowercase(), component.name))
             .collect()
-    }
-
-    fn findings(&self) -> Option<&[Finding]> {
-        Some(&self.findings)
-    }
-}
-
-/// What is good where nothing was found.
-fn good(doc: &Placement) -> String {
-    let losses = || doc.components.iter().flat_map(|component| &component.loss_of_node);
-    let alone: Vec<String> = doc
-        .components
-        .iter()
-        .filter(|component| component.loss_of_node.iter().any(|loss| loss.left == 0))
-        .map(naming(doc))
-        .collect();
-    if doc.components.iter().all(|component| component.ready == 0) {
-        "no workload with a Ready replica was found".to_owned()
-    } else if let [only] = doc.nodes.as_slice() {
-        format!("nothing could be placed better, as {} is the only node", only.name)
-    } else if losses().any(|loss| !loss.unserved.is_empty()) {
-        "nothing that this cluster could place better was found".to_owned()
-    } else if alone.is_empty() {
-        "every workload keeps a Ready replica when any one node fails".to_owned()
-    } else {
-        format!(
-            "webhooks and APIs survive the loss of any one node; only one replica: {}",
-            some_of(&alone, NAMED)
-        )
     }
 }
 

@@ -1,12 +1,74 @@
-//! What the pages of all views share.
+//! The document and the page that all views share.
+
+use std::ops::Deref;
+
+use serde::Serialize;
 
 use crate::findings::codes::Code;
-use crate::findings::finding::{Finding, Severity, Verdict};
+use crate::findings::finding::{Finding, NotAssessed, Severity, Verdict};
 
 use super::accepted::{accepted, reminder};
 use super::document::Header;
-use super::page::{self, Headline, Prose, TO_DO};
+use super::page::{self, Headline, Page, Prose, Report, TO_DO};
 use super::words::{capital, sentence};
+
+/// What a view prints.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct View<T> {
+    #[serde(flatten)]
+    pub header: Header,
+    pub verdict: Verdict,
+    /// Worst first.
+    pub findings: Vec<Finding>,
+    #[serde(flatten)]
+    pub rows: T,
+    pub not_assessed: Vec<NotAssessed>,
+}
+
+impl<T> Deref for View<T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        &self.rows
+    }
+}
+
+/// What a view shows between its headline and its findings.
+pub trait Rows: Serialize + Sized {
+    const TITLE: &str;
+
+    /// The first line, where no finding decides the verdict.
+    fn good(doc: &View<Self>) -> String;
+
+    /// Adds the tables.
+    fn show(doc: &View<Self>, page: &mut Page, wide: bool);
+
+    /// What `-o name` prints.
+    fn names(&self) -> Vec<String>;
+}
+
+impl<T: Rows> Report for View<T> {
+    fn page(&self, wide: bool) -> Page {
+        let headline = headline(&self.header, self.verdict, &self.findings, &T::good(self), wide);
+        let said = headline.text.clone();
+        let mut page = Page::new(T::TITLE);
+        page.section("", [headline.into()]);
+        T::show(self, &mut page, wide);
+        page.findings(&self.findings, &said, wide);
+        page.not_assessed(&self.not_assessed);
+        page.assumed(&self.header.assumed);
+        page
+    }
+
+    fn names(&self) -> Vec<String> {
+        self.rows.names()
+    }
+
+    fn findings(&self) -> Option<&[Finding]> {
+        Some(&self.findings)
+    }
+}
 
 /// What is wrong now, the worst first.
 const URGENT: &[Code] = &[
