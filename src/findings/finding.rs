@@ -232,6 +232,12 @@ impl Finding {
         Self { evidence, ..self }
     }
 
+    /// With one more of them.
+    pub fn fact(mut self, fact: impl Into<String>) -> Self {
+        self.evidence.push(fact.into());
+        self
+    }
+
     /// With what follows.
     pub fn so(self, consequence: impl Into<String>) -> Self {
         Self { consequence: consequence.into(), ..self }

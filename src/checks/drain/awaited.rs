@@ -19,7 +19,7 @@ pub fn awaited(context: &Context<'_>) -> Vec<Finding> {
         let (severity, certainty) = graded(reached, Severity::Unsafe, Severity::AtRisk)?;
         let meta = &candidate.pod.metadata;
         let (name, namespace) = (&meta.name, &meta.namespace);
-        let mut item = finding(
+        let item = finding(
             Code::PodAwaited,
             severity,
             certainty,
@@ -36,9 +36,12 @@ pub fn awaited(context: &Context<'_>) -> Vec<Finding> {
             _ => ("once its work may be interrupted, delete the pod:", ["delete", "pod", name, ""]),
         };
         let words = words.into_iter().filter(|word| !word.is_empty());
-        item.remedy = Remedy::new(text.to_owned())
-            .command(context.kubectl.line(words.chain(["-n", namespace])));
-        Some(item)
+        Some(
+            item.fix(
+                Remedy::new(text.to_owned())
+                    .command(context.kubectl.line(words.chain(["-n", namespace]))),
+            ),
+        )
     });
     awaited.collect()
 }

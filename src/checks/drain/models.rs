@@ -94,16 +94,17 @@ fn returning(context: &Context<'_>, node: &str, rows: &[&ServedModel]) -> Option
     item.evidence.extend(first.started_again_by.as_ref().map(|worker| {
         format!("{worker} starts {them} within 20 s, past the scheduler and the cordon")
     }));
-    item.consequence = format!("each reboot of {node} then costs two loads instead of one");
-    item.remedy = leave_alone(context, node);
-    Some(item)
+    Some(
+        item.so(format!("each reboot of {node} then costs two loads instead of one"))
+            .fix(leave_alone(context, node)),
+    )
 }
 
 /// Models that GPUStack makes again, and that the scheduler may put on the drained node alone.
 fn waiting(context: &Context<'_>, node: &str, rows: &[&ServedModel]) -> Option<Finding> {
     rows.first()?;
     let alone = rows.iter().any(|row| row.alone());
-    let mut item = finding(
+    let item = finding(
         Code::ReplacementPending,
         if alone { Severity::Unsafe } else { Severity::AtRisk },
         Certainty::Certain,
@@ -111,11 +112,10 @@ fn waiting(context: &Context<'_>, node: &str, rows: &[&ServedModel]) -> Option<F
         format!("{} stays Pending until you uncordon {node}", names(rows)),
     )
     .on(node)
-    .shown_by(rows.iter().map(|row| row.told()).collect());
-    item.evidence
-        .push(format!("GPUStack makes each again with a node selector that only {node} fits"));
-    item.consequence = "nobody loads the model until then".to_owned();
-    item.remedy = leave_alone(context, node);
+    .shown_by(rows.iter().map(|row| row.told()).collect())
+    .fact(format!("GPUStack makes each again with a node selector that only {node} fits"))
+    .so("nobody loads the model until then")
+    .fix(leave_alone(context, node));
     Some(item)
 }
 

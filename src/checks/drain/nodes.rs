@@ -110,18 +110,14 @@ pub fn cordoned(context: &Context<'_>) -> Vec<Finding> {
                 format!("{name} is cordoned, too, so no replacement is scheduled there"),
             )
         };
-        let mut item =
-            finding(code, Severity::Info, Certainty::Certain, object("Node", "", name), message);
-        item.node = Some(name.clone());
-        item.evidence = vec!["spec.unschedulable is true".to_owned()];
-        item.consequence = if drained {
+        let item =
+            finding(code, Severity::Info, Certainty::Certain, object("Node", "", name), message).on(name.clone()).shown_by(vec!["spec.unschedulable is true".to_owned()]).so(if drained {
             "it may be under maintenance".to_owned()
         } else {
             "one node less for replacements; topology spread constraints may still count it as an empty domain"
                 .to_owned()
-        };
-        item.remedy = Remedy::new("if its maintenance is over, uncordon it")
-            .command(context.kubectl.line(["uncordon", name]));
+        }).fix(Remedy::new("if its maintenance is over, uncordon it")
+            .command(context.kubectl.line(["uncordon", name])));
         found.push(item);
     }
     found

@@ -84,8 +84,8 @@ fn lifted_budget(context: &Context<'_>, entry: &Budget<'_>) -> Option<Finding> {
             guard.operator().unwrap_or("its operator")
         ),
     )
-    .on(node);
-    item.evidence.push(guard.does());
+    .on(node)
+    .fact(guard.does());
     item.evidence
         .extend(guard.unless().map(|unless| format!("evictions stay blocked if {unless}")));
     item.consequence = format!(
@@ -93,13 +93,12 @@ fn lifted_budget(context: &Context<'_>, entry: &Budget<'_>) -> Option<Finding> {
         context.waits()
     );
     let step = guard.steps(first.pod).into_iter().next();
-    item.remedy = match step {
+    Some(item.fix(match step {
         // What the nodes before took, no setting of the operator's gives back.
         _ if first.turn > 0 => context.one_node_at_a_time(),
         Some(step) => remedy(context.kubectl, step),
         None => Remedy::default(),
-    };
-    Some(item)
+    }))
 }
 
 /// Operators' webhooks that refuse an eviction: until they have moved the pod, or for good. One
@@ -142,8 +141,8 @@ fn refusing_webhook(context: &Context<'_>, pods: &[CandidateId]) -> Option<Findi
         ),
     )
     .on(node)
-    .shown_by(vec![format!("{} {}", operator.name, webhook.does)]);
-    item.evidence.push(match first.removal.denied {
+    .shown_by(vec![format!("{} {}", operator.name, webhook.does)])
+    .fact(match first.removal.denied {
         Some(denied) => format!("asked to try it, the API server says: {}", denied.message),
         None => format!("it lets the eviction pass if {}", webhook.unless),
     });

@@ -204,8 +204,8 @@ fn scalers(review: &Review<'_>) -> String {
 /// A finding about the budget, with where it comes from.
 fn on(review: &Review<'_>, code: Code, severity: Severity, message: String) -> Finding {
     let meta = &review.budget.metadata;
-    let mut item = budgets::about(review.budget, code, severity, Certainty::Certain, message);
-    item.evidence.push(demand(review.budget));
+    let mut item = budgets::about(review.budget, code, severity, Certainty::Certain, message)
+        .fact(demand(review.budget));
     if let Some(release) = meta.annotations.get("meta.helm.sh/release-name") {
         item.evidence.push(format!(
             "rendered by Helm release {release}: what is changed by hand lasts until its next \
@@ -242,18 +242,15 @@ pub fn missing(facts: &Facts<'_>) -> Vec<Finding> {
                 Some(ComponentId::Kueue | ComponentId::Worker) => gap(facts, workload),
                 _ => Severity::Info,
             };
-            let mut item = about(
+            let item = about(
                 workload,
                 Code::PdbMissing,
                 severity,
                 format!("no PDB protects {}", workload.key.name),
-            );
-            item.evidence.push(format!(
+            ).fact(format!(
                 "{replicas} replicas, and no PDB of namespace {} selects them",
                 workload.key.namespace
-            ));
-            item.consequence = "a drain may evict all replicas on its nodes together, before their replacements are Ready"
-                .to_owned();
+            )).so("a drain may evict all replicas on its nodes together, before their replacements are Ready");
             let keep = u32::try_from(replicas - 1).unwrap_or(1);
             let values_key =
                 workload.values_key(facts, |home, id, _| values::budget(home, id, keep));
@@ -261,12 +258,11 @@ pub fn missing(facts: &Facts<'_>) -> Vec<Finding> {
                 let (key, labels) = (&workload.key, &deployment.spec.selector.match_labels);
                 one_at_a_time(facts.kubectl, &key.namespace, &key.name, labels)
             });
-            item.remedy = remedy(
+            item.fix(remedy(
                 "allow one eviction at a time",
                 command.filter(|_| values_key.is_none()),
                 values_key,
-            );
-            item
+            ))
         })
         .collect()
 }
@@ -278,19 +274,19 @@ pub fn selects_nothing(facts: &Facts<'_>) -> Vec<Finding> {
             return None;
         }
         let meta = &review.budget.metadata;
-        let mut item = on(
+        let item = on(
             review,
             Code::PdbSelectsNothing,
             Severity::AtRisk,
             format!("PDB {} selects no pod", meta.name),
-        );
-        item.evidence.push(nothing_selected(review).to_owned());
-        item.consequence = "the pods that it was written for are not protected".to_owned();
-        item.remedy = remedy(
+        )
+        .fact(nothing_selected(review).to_owned())
+        .so("the pods that it was written for are not protected")
+        .fix(remedy(
             "give it the labels of the pods that it should protect, or delete it; their labels:",
             Some(facts.kubectl.line(["get", "pods", "-n", &meta.namespace, "--show-labels"])),
             None,
-        );
+        ));
         Some(item)
     })
 }
@@ -309,18 +305,15 @@ pub fn selects_others(facts: &Facts<'_>) -> Vec<Finding> {
             Code::PdbSelectsOthers,
             Severity::AtRisk,
             format!("PDB {} counts {} workloads together", meta.name, review.guarded.len()),
-        );
-        item.evidence.push(format!("guards {}", listed(&names(review))));
+        )
+        .fact(format!("guards {}", listed(&names(review))));
         if all {
             item.evidence.push(format!(
                 "its selector is empty ({{}}): every pod of namespace {}",
                 meta.namespace
             ));
         }
-        item.consequence =
-            "a replica of one workload allows the eviction of another's last one; and one pod that is not Ready blocks all of them"
-                .to_owned();
-        item.remedy = remedy(
+        Some(item.so("a replica of one workload allows the eviction of another's last one; and one pod that is not Ready blocks all of them").fix(remedy(
             "write one PDB for each workload, with the labels of its selector",
             Some(facts.kubectl.line([
                 "get",
@@ -332,8 +325,7 @@ pub fn selects_others(facts: &Facts<'_>) -> Vec<Finding> {
                 "yaml",
             ])),
             None,
-        );
-        Some(item)
+        )))
     })
 }
 
@@ -349,11 +341,11 @@ pub fn never_allows(facts: &Facts<'_>) -> Vec<Finding> {
             Code::PdbNeverAllows,
             Severity::Unsafe,
             format!("PDB {} never allows an eviction ({})", meta.name, demand(review.budget)),
-        );
-        item.evidence.push(why(review));
-        item.evidence.push(format!("guards {}", listed(&names(review))));
-        item.consequence = format!("draining any node that runs {} hangs", a_pod_of(review));
-        item.remedy = allow_one(facts, review);
+        )
+        .fact(why(review))
+        .fact(format!("guards {}", listed(&names(review))))
+        .so(format!("draining any node that runs {} hangs", a_pod_of(review)))
+        .fix(allow_one(facts, review));
         item.otherwise = vec![allow_by_number(facts, review)];
         Some(item)
     })
@@ -451,16 +443,16 @@ pub fn uncomputable(facts: &Facts<'_>) -> Vec<Finding> {
     checked(facts, |review| {
         let Ever::Uncomputable(reason) = &review.ever else { return None };
         let meta = &review.budget.metadata;
-        let mut item = on(
+        let item = on(
             review,
             Code::PdbStatusUncomputable,
             Severity::Unsafe,
             format!("the disruption controller cannot compute {}, so it allows nothing", meta.name),
-        );
-        item.evidence.push(reason.clone());
-        item.consequence = format!("draining any node that runs {} hangs", a_pod_of(review));
+        )
+        .fact(reason.clone())
+        .so(format!("draining any node that runs {} hangs", a_pod_of(review)));
         let keep = (count(review.pods().count()) - 1).max(0);
-        item.remedy = remedy(
+        Some(item.fix(remedy(
             "give it an integer minAvailable, which needs no scale, or a selector without these \
                 pods:",
             Some(patch_line(
@@ -469,8 +461,7 @@ pub fn uncomputable(facts: &Facts<'_>) -> Vec<Finding> {
                 &format!(r#"{{"spec":{{"maxUnavailable":null,"minAvailable":{keep}}}}}"#),
             )),
             None,
-        );
-        Some(item)
+        )))
     })
 }
 
@@ -484,22 +475,17 @@ pub fn overlap(facts: &Facts<'_>) -> Vec<Finding> {
         .into_iter()
         .map(|((namespace, budgets), pods)| {
             let last = budgets.last().copied().unwrap_or_default();
-            let mut item = finding(
+             finding(
                 Code::PdbOverlap,
                 Severity::Unsafe,
                 Certainty::Certain,
                 object("PodDisruptionBudget", namespace, budgets.first().copied().unwrap_or_default()),
                 format!("PDBs {} select the same pods, so their evictions always fail", budgets.join(" and ")),
-            );
-            item.evidence = vec![format!("under {}: {}", budgets.join(" and "), listed(&pods))];
-            item.consequence =
-                "the eviction API answers 500 for these pods, whatever the PDBs allow, and kubectl drain fails".to_owned();
-            item.remedy = remedy(
+            ).shown_by(vec![format!("under {}: {}", budgets.join(" and "), listed(&pods))]).so("the eviction API answers 500 for these pods, whatever the PDBs allow, and kubectl drain fails").fix(remedy(
                 "keep one of them: narrow the other's selector, or delete it",
                 Some(facts.kubectl.line(["delete", "pdb", last, "-n", namespace])),
                 None,
-            );
-            item
+            ))
         })
         .collect()
 }
@@ -511,21 +497,16 @@ pub fn stale(facts: &Facts<'_>) -> Vec<Finding> {
             return None;
         }
         let meta = &review.budget.metadata;
-        let mut item = on(
+        let item = on(
             review,
             Code::PdbStale,
             Severity::AtRisk,
             format!("the status of PDB {} is older than its spec", meta.name),
-        );
-        item.evidence.push(why(review));
-        item.consequence =
-            "evictions are rejected until the disruption controller has computed it; usually that takes a moment"
-                .to_owned();
-        item.remedy = remedy(
+        ).fact(why(review)).so("evictions are rejected until the disruption controller has computed it; usually that takes a moment").fix(remedy(
             "run this again; if nothing changes, find out whether kube-controller-manager runs",
             Some(line(facts.kubectl, "get", review.budget, &["-o", "yaml"])),
             None,
-        );
+        ));
         Some(item)
     })
 }
@@ -542,10 +523,10 @@ pub fn against_autoscaler(facts: &Facts<'_>) -> Vec<Finding> {
             Code::HpaBudget,
             Severity::AtRisk,
             format!("PDB {} allows an eviction only under load", meta.name),
-        );
-        item.evidence.push(format!("with its fewest replicas it allows none: {}", scalers(review)));
-        item.consequence = "a drain at a quiet hour hangs".to_owned();
-        item.remedy = allow_one(facts, review);
+        )
+        .fact(format!("with its fewest replicas it allows none: {}", scalers(review)))
+        .so("a drain at a quiet hour hangs")
+        .fix(allow_one(facts, review));
         item.otherwise = vec![allow_by_number(facts, review)];
         Some(item)
     })

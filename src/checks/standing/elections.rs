@@ -43,14 +43,14 @@ pub fn disabled(facts: &Facts<'_>) -> Vec<Finding> {
         if without.is_empty() {
             continue;
         }
-        let mut item = at_risk(
+        let item = at_risk(
             workload,
             Code::LeaderElectionDisabled,
             format!("the replicas of {} elect no leader, so all of them act", workload.key.name),
-        );
-        item.evidence = vec![format!("no election by the arguments of {}", listed(&without))];
-        item.consequence = "several replicas do the same work against each other".to_owned();
-        item.remedy = remedy(
+        )
+        .shown_by(vec![format!("no election by the arguments of {}", listed(&without))])
+        .so("several replicas do the same work against each other")
+        .fix(remedy(
             match id {
                 ComponentId::Worker => {
                     "take --kube-leader-election=false out of worker.extraArgs, or run one replica"
@@ -63,7 +63,7 @@ pub fn disabled(facts: &Facts<'_>) -> Vec<Finding> {
             },
             None,
             None,
-        );
+        ));
         found.push(item);
     }
     found
@@ -122,11 +122,11 @@ pub fn missing(facts: &Facts<'_>) -> Vec<Finding> {
                     election.rule.of
                 ),
             },
-        );
-        item.evidence = vec![format!(
+        )
+        .shown_by(vec![format!(
             "no lease {} in namespace {}",
             election.rule.lease, election.rule.namespace
-        )];
+        )]);
         (item.consequence, item.remedy) = match election.rule.lock {
             "Lease" => (
                 "it probably has no leader, so its controllers are idle".to_owned(),
@@ -171,8 +171,8 @@ pub fn stale(facts: &Facts<'_>) -> Vec<Finding> {
                 span(age),
                 lease.spec.lease_duration_seconds
             ),
-        );
-        item.evidence = vec![format!("holder {:?}", lease.spec.holder_identity)];
+        )
+        .shown_by(vec![format!("holder {:?}", lease.spec.holder_identity)]);
         let running: Vec<String> = workload
             .pods
             .iter()
@@ -204,19 +204,19 @@ pub fn holder_gone(facts: &Facts<'_>) -> Vec<Finding> {
         };
         let Some(why) = gone(facts, workload, holder) else { continue };
         let waited = leases::stale(facts.snapshot, lease) == Some(false);
-        let mut item = about_lease(
+        let item = about_lease(
             election,
             Code::LeaseHolderGone,
             if waited { Severity::Info } else { Severity::AtRisk },
             format!("lease {} is held by a pod that no longer runs", election.rule.lease),
-        );
-        item.evidence = vec![format!("holder {:?}", lease.spec.holder_identity), why];
-        item.consequence = format!(
+        )
+        .shown_by(vec![format!("holder {:?}", lease.spec.holder_identity), why])
+        .so(format!(
             "{} has no leader until another replica takes over, {} s after the last renewal",
             workload.key.name,
             lease.spec.lease_duration_seconds.saturating_add(election.rule.retry_seconds)
-        );
-        item.remedy = remedy(
+        ))
+        .fix(remedy(
             "nothing: another replica takes over on its own; to watch it:",
             Some(facts.kubectl.line([
                 "get",
@@ -227,7 +227,7 @@ pub fn holder_gone(facts: &Facts<'_>) -> Vec<Finding> {
                 "-w",
             ])),
             None,
-        );
+        ));
         found.push(item);
     }
     found

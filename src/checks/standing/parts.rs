@@ -24,17 +24,16 @@ fn finding(facts: &Facts<'_>, workload: &Workload<'_>, part: Part) -> Finding {
         Part::PluginServer => Severity::Info,
         _ => gap(facts, workload),
     };
-    let mut item = about(
+    about(
         workload,
         Code::BelowHaReplicas,
         severity,
         format!("{name} runs one replica, and without it {}", part.stops()),
-    );
-    item.evidence = vec!["replicas: 1".to_owned()];
-    item.consequence = "after the loss of its node it takes 5 minutes more until Kubernetes \
-        replaces the pod"
-        .to_owned();
-    item.remedy = match part.replicas_key() {
+    )
+    .shown_by(vec!["replicas: 1".to_owned()])
+    .so("after the loss of its node it takes 5 minutes more until Kubernetes \
+        replaces the pod")
+    .fix(match part.replicas_key() {
         Some(key) => Remedy::new("run 2 replicas:")
             .command(scale(facts, workload, 2))
             .values_key(format!("{key}: 2")),
@@ -44,6 +43,5 @@ fn finding(facts: &Facts<'_>, workload: &Workload<'_>, part: Part) -> Finding {
                 .to_owned(),
             ..Remedy::default()
         },
-    };
-    item
+    })
 }

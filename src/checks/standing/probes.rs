@@ -24,19 +24,20 @@ pub fn missing(facts: &Facts<'_>) -> Vec<Finding> {
         {
             continue;
         }
-        let mut item = about(
+        let item = about(
             workload,
             Code::ProbeMissing,
             Severity::Info,
             "no readiness probe: Ready says only that its containers run".to_owned(),
-        );
-        item.evidence = spec
-            .containers
-            .iter()
-            .map(|container| format!("container {}: no readinessProbe", container.name))
-            .collect();
-        item.consequence = "a replica that hangs counts as Ready".to_owned();
-        item.remedy = if info.loss == Loss::Storage {
+        )
+        .shown_by(
+            spec.containers
+                .iter()
+                .map(|container| format!("container {}: no readinessProbe", container.name))
+                .collect(),
+        )
+        .so("a replica that hangs counts as Ready")
+        .fix(if info.loss == Loss::Storage {
             remedy(
                 "the chart has none for it: look at its lease, which a hanging leader does not \
                     renew",
@@ -45,7 +46,7 @@ pub fn missing(facts: &Facts<'_>) -> Vec<Finding> {
             )
         } else {
             remedy("the chart has one for it: find out who took it away", None, None)
-        };
+        });
         found.push(item);
     }
     found

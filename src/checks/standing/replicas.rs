@@ -159,9 +159,7 @@ pub fn below_ha(facts: &Facts<'_>) -> Vec<Finding> {
                 "{} runs one replica, so no other takes over when its node fails",
                 workload.key.name
             ),
-        );
-        item.evidence = vec!["replicas: 1".to_owned()];
-        item.consequence = match info.loss {
+        ).shown_by(vec!["replicas: 1".to_owned()]).so(match info.loss {
             Loss::Served => {
                 "its webhooks and APIs are down until it runs on another node, which takes minutes after a node fails"
                     .to_owned()
@@ -171,7 +169,7 @@ pub fn below_ha(facts: &Facts<'_>) -> Vec<Finding> {
             Loss::Storage => "no volume is provisioned until it runs on another node; mounted ones keep working"
                 .to_owned(),
             Loss::Housekeeping => "little is missed".to_owned(),
-        };
+        });
         (item.remedy, item.otherwise) = standbys(facts, workload);
         found.push(item);
     }

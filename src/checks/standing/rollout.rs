@@ -47,15 +47,15 @@ pub fn recreate(facts: &Facts<'_>) -> Vec<Finding> {
                 "a rollout of {} stops all {wanted} replicas before the first new one starts",
                 workload.key.name
             ),
-        );
-        item.evidence = vec!["strategy.type: Recreate".to_owned()];
-        item.consequence = match info.loss {
+        )
+        .shown_by(vec!["strategy.type: Recreate".to_owned()])
+        .so(match info.loss {
             Loss::Served => {
                 "during every upgrade its webhooks and APIs are down until a new replica is Ready"
                     .to_owned()
             }
             _ => "during every upgrade it does not work until a new replica runs".to_owned(),
-        };
+        });
         // Two versions of the worker would register one API in turn.
         let key = workload
             .values_key(facts, |home, id, _| values::strategy(home, id, "RollingUpdate"))
@@ -128,7 +128,7 @@ fn beside_themselves(facts: &Facts<'_>) -> Vec<Finding> {
         .filter_map(|set| {
             let fate = if surge::beside_itself(set)? { "crash-loops" } else { "stays Pending" };
             let (name, namespace) = (&set.metadata.name, &set.metadata.namespace);
-            let mut item = finding(
+            let item = finding(
                 Code::SurgePortCollision,
                 Severity::AtRisk,
                 Certainty::Certain,
@@ -139,16 +139,26 @@ fn beside_themselves(facts: &Facts<'_>) -> Vec<Finding> {
                 ),
             );
             let ports = host_ports::bound(&set.spec.template.spec);
-            item.evidence =
-                ports.iter().map(|port| format!("binds {} ({})", port.port, port.from)).collect();
-            item.evidence.push("updateStrategy.rollingUpdate.maxSurge is above zero".to_owned());
-            item.consequence = "the update does not finish on its own".to_owned();
-            item.remedy = remedy(
-                "let the update stop the old pod first:",
-                Some(make_room(facts, &format!("daemonset/{name}"), namespace, "updateStrategy")),
-                None,
-            );
-            Some(item)
+            Some(
+                item.shown_by(
+                    ports
+                        .iter()
+                        .map(|port| format!("binds {} ({})", port.port, port.from))
+                        .collect(),
+                )
+                .fact("updateStrategy.rollingUpdate.maxSurge is above zero")
+                .so("the update does not finish on its own")
+                .fix(remedy(
+                    "let the update stop the old pod first:",
+                    Some(make_room(
+                        facts,
+                        &format!("daemonset/{name}"),
+                        namespace,
+                        "updateStrategy",
+                    )),
+                    None,
+                )),
+            )
         })
         .collect()
 }
@@ -176,21 +186,15 @@ pub fn stalls(facts: &Facts<'_>) -> Vec<Finding> {
             },
         };
         let name = &workload.key.name;
-        let mut item = at_risk(
+        let item = at_risk(
             workload,
             Code::RolloutStalls,
             format!("a rollout of {name} will stall: no node takes a new pod beside the old ones"),
-        );
-        item.evidence = evidence;
-        item.evidence
-            .push("maxUnavailable 0: no old pod goes before a new one is Ready".to_owned());
-        item.consequence = "the new pod stays Pending; the old ones keep running, and the upgrade does not finish on its own"
-            .to_owned();
-        item.remedy = remedy(
+        ).shown_by(evidence).fact("maxUnavailable 0: no old pod goes before a new one is Ready").so("the new pod stays Pending; the old ones keep running, and the upgrade does not finish on its own").fix(remedy(
             "let the rollout stop an old pod before it starts a new one; or have one node more than replicas:",
             Some(make_room(facts, &workload.reference(), &workload.key.namespace, "strategy")),
             None,
-        );
+        ));
         found.push(item);
     }
     found

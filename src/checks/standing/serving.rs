@@ -43,9 +43,9 @@ pub fn single_endpoint(facts: &Facts<'_>) -> Vec<Finding> {
                 Certainty::Certain,
                 object("Service", namespace, name),
                 format!("one pod alone, {} on {node}, serves {name}", pod.metadata.name),
-            );
-            item.node = Some(node.to_owned());
-            item.evidence = vec![format!("called there: {}", listed(&names))];
+            )
+            .on(node.to_owned())
+            .shown_by(vec![format!("called there: {}", listed(&names))]);
             let affected = affected_requests(facts, (namespace, name));
             item.consequence = if affected.is_empty() {
                 format!(
@@ -93,23 +93,22 @@ fn outside(facts: &Facts<'_>) -> Vec<Finding> {
             });
             let Some(address) = address else { continue };
             let name = &configuration.metadata.name;
-            let mut item = finding(
+            let item = finding(
                 Code::WebhookSingleEndpoint,
                 Severity::AtRisk,
                 Certainty::Certain,
                 object(kind, "", name),
                 format!("the webhooks of {name} are called at one address, {address}"),
-            );
-            item.evidence = vec!["the worker runs outside of the cluster".to_owned()];
-            item.consequence = "further workers get no calls; without that one the API server \
-                refuses what it should ask"
-                .to_owned();
-            item.remedy = remedy(
+            )
+            .shown_by(vec!["the worker runs outside of the cluster".to_owned()])
+            .so("further workers get no calls; without that one the API server \
+                refuses what it should ask")
+            .fix(remedy(
                 "keep one worker in this topology; for redundancy run the worker in the cluster, \
                     by the operator's chart",
                 None,
                 None,
-            );
+            ));
             found.push(item);
         }
     }

@@ -70,10 +70,9 @@ pub fn share_node(facts: &Facts<'_>) -> Vec<Finding> {
             } else {
                 format!("{} of the {replicas} replicas of {name} are on {node}", pods.len())
             },
-        );
-        item.node = Some((*node).to_owned());
-        item.evidence =
-            nodes.iter().map(|(node, pods)| format!("{node}: {}", pods.len())).collect();
+        )
+        .on((*node).to_owned())
+        .shown_by(nodes.iter().map(|(node, pods)| format!("{node}: {}", pods.len())).collect());
         if suitable != usize::MAX {
             item.evidence.push(format!("{suitable} nodes could hold them, where they have room"));
         }
@@ -162,23 +161,23 @@ pub fn share_zone(facts: &Facts<'_>) -> Vec<Finding> {
         if possible.len() < 2 {
             continue;
         }
-        let mut item = about(
+        let item = about(
             workload,
             Code::ReplicasShareZone,
             Severity::Info,
             format!("all {} Ready replicas are in zone {only}", placed.len()),
-        );
-        item.evidence = vec![format!(
+        )
+        .shown_by(vec![format!(
             "zones with nodes that could hold them: {}",
             listed(&possible.iter().map(|zone| (*zone).to_owned()).collect::<Vec<_>>())
-        )];
-        item.consequence = format!("all of them fail with zone {only}");
-        item.remedy = remedy(
+        )])
+        .so(format!("all of them fail with zone {only}"))
+        .fix(remedy(
             "spread them over topology.kubernetes.io/zone, as a preference (ScheduleAnyway), \
                 next to the host names",
             None,
             None,
-        );
+        ));
         found.push(item);
     }
     found
@@ -308,9 +307,9 @@ pub fn without_selector(facts: &Facts<'_>) -> Vec<Finding> {
                 "{} has a spread constraint that counts no pod, so it spreads nothing",
                 workload.key.name
             ),
-        );
-        item.evidence = idle;
-        item.consequence = "replicas may share a node, whatever the constraint says".to_owned();
+        )
+        .shown_by(idle)
+        .so("replicas may share a node, whatever the constraint says");
         let key = workload.values_key(facts, values::spread);
         item.remedy = if key.is_some() {
             remedy("give the constraint the selector of its own pods", None, key)
@@ -345,12 +344,10 @@ pub fn not_enforced(facts: &Facts<'_>) -> Vec<Finding> {
             Code::SpreadNotEnforced,
             Severity::Info,
             "its replicas may be scheduled on the same node".to_owned(),
-        );
-        item.evidence = vec![
+        ).shown_by(vec![
             "no topology spread constraint with DoNotSchedule over host names that counts its pods, and no required anti-affinity"
                 .to_owned(),
-        ];
-        item.consequence = "after drains and restarts they may share a node".to_owned();
+        ]).so("after drains and restarts they may share a node");
         let key = workload.values_key(facts, values::spread);
         item.remedy = remedy(
             "a topology spread constraint with DoNotSchedule, with no more replicas than nodes",
@@ -399,14 +396,15 @@ pub fn skewed(facts: &Facts<'_>) -> Vec<Finding> {
                 "{} has {most} replicas on {domain} and {least}, though maxSkew is {}",
                 workload.key.name, counts.max_skew
             ),
-        );
-        item.evidence = counts
-            .domains
-            .iter()
-            .map(|(domain, pods)| format!("{} {domain}: {pods}", counts.topology_key))
-            .collect();
-        item.consequence =
-            format!("the scheduler moves no running pod, and {most} fail with {domain}");
+        )
+        .shown_by(
+            counts
+                .domains
+                .iter()
+                .map(|(domain, pods)| format!("{} {domain}: {pods}", counts.topology_key))
+                .collect(),
+        )
+        .so(format!("the scheduler moves no running pod, and {most} fail with {domain}"));
         let there: Vec<&Pod> = workload
             .pods
             .iter()

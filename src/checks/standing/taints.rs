@@ -28,10 +28,7 @@ pub fn everything(facts: &Facts<'_>) -> Vec<Finding> {
             workload,
             Code::ToleratesEverything,
             format!("{} tolerates every taint, that of a cordon too", workload.key.name),
-        );
-        item.evidence = vec![format!("a toleration without a key, operator Exists, of {effect}")];
-        item.consequence =
-            "evicted pods may be scheduled on the drained node again, and pods on a dead node are never replaced".to_owned();
+        ).shown_by(vec![format!("a toleration without a key, operator Exists, of {effect}")]).so("evicted pods may be scheduled on the drained node again, and pods on a dead node are never replaced");
         let key = workload.values_key(facts, |home, id, _| values::tolerations(home, id));
         item.remedy = remedy(
             "tolerate control-plane nodes alone, and upgrade with --reset-then-reuse-values, as \
@@ -73,14 +70,15 @@ pub fn not_tolerated(facts: &Facts<'_>) -> Vec<Finding> {
             workload,
             Code::TaintNotTolerated,
             format!("{} does not tolerate {}", workload.key.name, listed(&names)),
-        );
-        item.evidence =
-            taints.iter().map(|(taint, nodes)| format!("{taint} on {}", listed(nodes))).collect();
-        item.consequence = if waits {
+        )
+        .shown_by(
+            taints.iter().map(|(taint, nodes)| format!("{taint} on {}", listed(nodes))).collect(),
+        )
+        .so(if waits {
             "a Pending replica does not fit on these nodes".to_owned()
         } else {
             "a replica that leaves these nodes cannot return".to_owned()
-        };
+        });
         let key =
             workload.values_key(facts, |home, id, _| Some(home.key(id.info().tolerations_key)));
         item.remedy = remedy(
