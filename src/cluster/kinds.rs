@@ -192,73 +192,46 @@ pub(super) fn first<T: serde::de::DeserializeOwned>(
 }
 
 kinds! {
-    /// Nodes.
     Node => nodes: Node, ("", "v1", "nodes", "Node", false);
-    /// Namespaces.
     Namespace => namespaces: Namespace, ("", "v1", "namespaces", "Namespace", false);
-    /// Pods.
     Pod => pods: Pod, ("", "v1", "pods", "Pod", true);
-    /// Deployments.
     Deployment => deployments: Deployment, ("apps", "v1", "deployments", "Deployment", true);
-    /// ReplicaSets.
     ReplicaSet => replica_sets: ReplicaSet, ("apps", "v1", "replicasets", "ReplicaSet", true);
-    /// ReplicationControllers.
     ReplicationController => replication_controllers: ReplicaSet, ("", "v1", "replicationcontrollers", "ReplicationController", true);
-    /// StatefulSets.
     StatefulSet => stateful_sets: StatefulSet, ("apps", "v1", "statefulsets", "StatefulSet", true);
-    /// DaemonSets.
     DaemonSet => daemon_sets: DaemonSet, ("apps", "v1", "daemonsets", "DaemonSet", true);
-    /// Jobs.
     Job => jobs: Job, ("batch", "v1", "jobs", "Job", true);
     /// Autoscalers of workloads.
     HorizontalPodAutoscaler => autoscalers: HorizontalPodAutoscaler, ("autoscaling", "v2", "horizontalpodautoscalers", "HorizontalPodAutoscaler", true);
-    /// Disruption budgets.
     PodDisruptionBudget => budgets: PodDisruptionBudget, ("policy", "v1", "poddisruptionbudgets", "PodDisruptionBudget", true);
-    /// Services.
     Service => services: Service, ("", "v1", "services", "Service", true);
-    /// EndpointSlices.
     EndpointSlice => endpoint_slices: EndpointSlice, ("discovery.k8s.io", "v1", "endpointslices", "EndpointSlice", true);
-    /// Mutating webhook configurations.
     MutatingWebhookConfiguration => mutating_webhooks: WebhookConfiguration, ("admissionregistration.k8s.io", "v1", "mutatingwebhookconfigurations", "MutatingWebhookConfiguration", false);
-    /// Validating webhook configurations.
     ValidatingWebhookConfiguration => validating_webhooks: WebhookConfiguration, ("admissionregistration.k8s.io", "v1", "validatingwebhookconfigurations", "ValidatingWebhookConfiguration", false);
     /// Registrations of aggregated APIs.
     ApiService => api_services: ApiService, ("apiregistration.k8s.io", "v1", "apiservices", "APIService", false);
-    /// Custom resource definitions.
     CustomResourceDefinition => custom_resources: CustomResourceDefinition, ("apiextensions.k8s.io", "v1", "customresourcedefinitions", "CustomResourceDefinition", false);
-    /// Leases.
     Lease => leases: Lease, ("coordination.k8s.io", "v1", "leases", "Lease", true);
     /// Claims for storage.
     PersistentVolumeClaim => claims: PersistentVolumeClaim, ("", "v1", "persistentvolumeclaims", "PersistentVolumeClaim", true);
-    /// Volumes.
     PersistentVolume => volumes: PersistentVolume, ("", "v1", "persistentvolumes", "PersistentVolume", false);
-    /// Storage classes.
     StorageClass => storage_classes: StorageClass, ("storage.k8s.io", "v1", "storageclasses", "StorageClass", false);
     /// The CSI drivers of each node.
     CsiNode => csi_nodes: CsiNode, ("storage.k8s.io", "v1", "csinodes", "CSINode", false);
-    /// CSI drivers.
     CsiDriver => csi_drivers: CsiDriver, ("storage.k8s.io", "v1", "csidrivers", "CSIDriver", false);
     /// Volumes attached to nodes.
     VolumeAttachment => volume_attachments: VolumeAttachment, ("storage.k8s.io", "v1", "volumeattachments", "VolumeAttachment", false);
     /// Dynamic resource claims.
     ResourceClaim => resource_claims: ResourceClaim, ("resource.k8s.io", "v1", "resourceclaims", "ResourceClaim", true);
-    /// Classes of devices.
     DeviceClass => device_classes: DeviceClass, ("resource.k8s.io", "v1", "deviceclasses", "DeviceClass", false);
-    /// Quotas.
     ResourceQuota => quotas: ResourceQuota, ("", "v1", "resourcequotas", "ResourceQuota", true);
-    /// Limit ranges.
     LimitRange => limit_ranges: LimitRange, ("", "v1", "limitranges", "LimitRange", true);
-    /// Service accounts.
     ServiceAccount => service_accounts: ServiceAccount, ("", "v1", "serviceaccounts", "ServiceAccount", true);
-    /// Priority classes.
     PriorityClass => priority_classes: PriorityClass, ("scheduling.k8s.io", "v1", "priorityclasses", "PriorityClass", false);
-    /// Runtime classes.
     RuntimeClass => runtime_classes: RuntimeClass, ("node.k8s.io", "v1", "runtimeclasses", "RuntimeClass", false);
-    /// Validating admission policies.
     ValidatingAdmissionPolicy => admission_policies: ValidatingAdmissionPolicy, ("admissionregistration.k8s.io", "v1", "validatingadmissionpolicies", "ValidatingAdmissionPolicy", false);
     /// Bindings of validating admission policies.
     ValidatingAdmissionPolicyBinding => admission_policy_bindings: ValidatingAdmissionPolicyBinding, ("admissionregistration.k8s.io", "v1", "validatingadmissionpolicybindings", "ValidatingAdmissionPolicyBinding", false);
-    /// Mutating admission policies.
     MutatingAdmissionPolicy => mutating_policies: ValidatingAdmissionPolicy, ("admissionregistration.k8s.io", "v1", "mutatingadmissionpolicies", "MutatingAdmissionPolicy", false);
     /// Bindings of mutating admission policies.
     MutatingAdmissionPolicyBinding => mutating_policy_bindings: ValidatingAdmissionPolicyBinding, ("admissionregistration.k8s.io", "v1", "mutatingadmissionpolicybindings", "MutatingAdmissionPolicyBinding", false);

@@ -128,7 +128,6 @@ pub const NODE_STATUS: NotRead =
 /// Something that was not read.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NotRead {
-    /// Kind.
     pub kind: Kind,
     /// Part of the kind.
     pub scope: Scope,
@@ -461,7 +460,6 @@ pub fn key<T: Object>(object: &T) -> (&str, &str) {
 pub enum Source {
     /// A running API server.
     Live,
-    /// Files.
     #[default]
     Files,
 }
@@ -484,7 +482,6 @@ impl ServerVersion {
 /// Something that an answer supposes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Assumed {
-    /// What.
     pub what: String,
     /// What was not read, or who said so.
     pub why: String,
@@ -515,7 +512,6 @@ pub struct Snapshot {
     /// By which address kubelets reach the API servers, as kubeadm keeps it; empty where none is
     /// set, `None` where that was not read.
     pub control_plane_endpoint: Option<String>,
-    /// The objects.
     pub objects: Listings,
     /// What is supposed of kinds that were not read.
     pub assumed: Vec<Assumed>,

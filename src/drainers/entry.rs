@@ -117,7 +117,6 @@ pub enum Order {
 /// What is asked of every disruption budget of the cluster before the first node is touched.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Demand {
-    /// Nothing.
     Nothing,
     /// That it can allow an eviction.
     Possible,
@@ -128,7 +127,6 @@ pub enum Demand {
 /// Whether a new node comes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NewNode {
-    /// None.
     None,
     /// It is Ready before the old one is drained.
     First,

@@ -8,7 +8,6 @@ use super::finding::Finding;
 /// A finding that the caller accepts: shown, and out of the verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Accepted {
-    /// Code.
     pub code: Code,
     /// `[namespace/]name` of the object; `None` accepts the code for all.
     pub name: Option<String>,

@@ -21,7 +21,6 @@ pub enum Severity {
 }
 
 impl Severity {
-    /// The word for it.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Info => "info",
@@ -43,7 +42,6 @@ pub enum Certainty {
 }
 
 impl Certainty {
-    /// The word for it.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Possible => "possible",
@@ -82,7 +80,6 @@ impl Verdict {
         }
     }
 
-    /// The word for it.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Safe => "safe",
@@ -97,11 +94,9 @@ impl Verdict {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ObjectRef {
-    /// Kind.
     pub kind: String,
     /// Namespace; `null` for cluster-scoped objects.
     pub namespace: Option<String>,
-    /// Name.
     pub name: String,
 }
 
@@ -113,7 +108,6 @@ pub enum Helps {
     /// Before the drain.
     #[default]
     Before,
-    /// After it.
     After,
     /// It does not: what happens is to be accepted.
     Never,
@@ -285,7 +279,6 @@ pub struct MissingRight {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct NotAssessed {
-    /// What.
     pub what: String,
     /// Why, and what it would have decided.
     pub why: String,

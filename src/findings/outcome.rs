@@ -21,7 +21,6 @@ pub enum DrainOutcome {
 }
 
 impl DrainOutcome {
-    /// The word for it.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Finishes => "finishes",

@@ -132,7 +132,6 @@ impl Home {
 pub struct Setting {
     /// The keys on the way to it, with dots between them.
     pub path: &'static str,
-    /// Value.
     pub value: Value,
 }
 

@@ -20,9 +20,7 @@ const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
 pub struct Configured<'a> {
     /// Whether the configuration is a mutating one.
     pub mutating: bool,
-    /// The configuration.
     pub configuration: &'a WebhookConfiguration,
-    /// The webhook.
     pub webhook: &'a Webhook,
 }
 
@@ -60,11 +58,9 @@ pub fn webhooks(snapshot: &Snapshot) -> (Vec<Configured<'_>>, Vec<NotRead>) {
 /// An operation, as rules name it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Operation {
-    /// `CREATE`.
     Create,
     /// `UPDATE`; a patch is one too.
     Update,
-    /// `DELETE`.
     Delete,
     /// `CONNECT`: `exec`, `proxy` and the like.
     Connect,
@@ -88,7 +84,6 @@ impl Operation {
 /// A request that is admitted.
 #[derive(Clone, Copy, Debug)]
 pub struct Request<'a> {
-    /// Operation.
     pub operation: Operation,
     /// API group; empty for the core group.
     pub group: &'a str,
@@ -127,7 +122,6 @@ impl<'a> Request<'a> {
 /// Whether a webhook is called for a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Called {
-    /// It is.
     Yes,
     /// It is not.
     No,
@@ -527,9 +521,7 @@ fn selector_text(selector: &LabelSelector) -> String {
 pub enum Endpoint<'a> {
     /// By a Service.
     Service {
-        /// Namespace.
         namespace: &'a str,
-        /// Name.
         name: &'a str,
         /// Port; `None` means 443.
         port: Option<i64>,

@@ -66,7 +66,6 @@ pub enum Ever {
 /// A budget held against the cluster.
 #[derive(Clone, Debug)]
 pub struct Review<'a> {
-    /// The budget.
     pub budget: &'a PodDisruptionBudget,
     /// What it guards, workloads by name, then pods without a controller.
     pub guarded: Vec<Guarded<'a>>,

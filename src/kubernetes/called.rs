@@ -21,7 +21,6 @@ pub enum CalledKind {
 /// Something that the API server calls by a Service.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Called<'a> {
-    /// Kind.
     pub kind: CalledKind,
     /// Name of the configuration, APIService or CRD.
     pub name: &'a str,

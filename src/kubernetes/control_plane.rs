@@ -35,7 +35,6 @@ pub enum Store {
 /// A node with a vote.
 #[derive(Clone, Debug)]
 pub struct Voter<'a> {
-    /// The node.
     pub node: &'a Node,
     /// Whether its member answers, as far as the node and its pod tell.
     pub up: bool,

@@ -11,11 +11,9 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 /// A pod that a budget counts.
 #[derive(Clone, Debug)]
 pub struct Counted<'a> {
-    /// Its namespace.
     pub namespace: &'a str,
     /// Its name, for messages.
     pub name: &'a str,
-    /// Its controller.
     pub controller: Option<&'a OwnerReference>,
     /// Ready, and neither terminating nor about to be deleted.
     pub healthy: bool,

@@ -11,7 +11,6 @@ use super::scheduling::node_ports::{declared, lasting};
 /// A port that a pod binds on its node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BoundPort {
-    /// The port.
     pub port: u16,
     /// `TCP`, `UDP` or `SCTP`.
     pub protocol: String,

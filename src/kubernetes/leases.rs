@@ -14,7 +14,6 @@ use crate::kubernetes::workloads::WorkloadKey;
 /// What the holder identity of a lease is made of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HolderForm {
-    /// `<pod>_<uuid>`.
     PodAndUuid,
     /// The pod's name.
     Pod,

@@ -48,7 +48,6 @@ pub struct Collision {
 /// A port that a pod has on a node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Taken {
-    /// The node.
     pub node: String,
     /// Namespace of the pod that has it.
     pub namespace: String,

@@ -45,7 +45,6 @@ impl Operator {
 pub struct Resource {
     /// API group; its versions do not matter.
     pub group: &'static str,
-    /// Kind.
     pub kind: &'static str,
     /// How kubectl is told the kind.
     pub argument: &'static str,

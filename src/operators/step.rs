@@ -57,11 +57,8 @@ impl Names<'_> {
 /// A custom resource that writes back what it owns: workloads, budgets and pods are changed in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OwningResource<'a> {
-    /// Kind.
     pub kind: &'a str,
-    /// Name.
     pub name: &'a str,
-    /// Namespace.
     pub namespace: &'a str,
     /// How kubectl is told the kind.
     pub argument: String,

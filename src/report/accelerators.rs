@@ -24,7 +24,6 @@ pub struct Accelerators {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct AcceleratorNode {
-    /// Node.
     pub node: String,
     /// Whether it takes no new pods.
     pub cordoned: bool,
@@ -51,9 +50,7 @@ pub struct AcceleratorCount {
 pub struct AcceleratorWorkload {
     /// Kind of its controller; `Pod` for one without.
     pub kind: String,
-    /// Namespace.
     pub namespace: String,
-    /// Name.
     pub name: String,
     /// Its pods there.
     pub pods: usize,

@@ -32,9 +32,7 @@ pub struct Budgets {
 pub struct ComponentBudgets {
     /// Name of the workload.
     pub name: String,
-    /// Its kind.
     pub kind: String,
-    /// Its namespace.
     pub namespace: String,
     /// Replicas wanted; `null` where that is not known.
     pub replicas: Option<i64>,
@@ -46,9 +44,7 @@ pub struct ComponentBudgets {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct BudgetRow {
-    /// Name.
     pub name: String,
-    /// Namespace.
     pub namespace: String,
     /// What it asks for, such as `minAvailable 2`.
     pub wants: String,
@@ -70,7 +66,6 @@ pub struct BudgetRow {
     pub allowed_now: i64,
     /// Whether it can ever allow one; `null` where that is not decidable.
     pub can_ever_allow: Option<bool>,
-    /// Why.
     pub why: String,
 }
 
@@ -78,9 +73,7 @@ pub struct BudgetRow {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct PodBudgets {
-    /// Pod.
     pub pod: String,
-    /// Its namespace.
     pub namespace: String,
     /// Whether budgets count it as healthy.
     pub healthy: bool,

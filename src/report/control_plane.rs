@@ -46,7 +46,6 @@ pub struct StoreInfo {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ControlPlaneNode {
-    /// Node.
     pub node: String,
     /// Its vote in etcd: `up`, `down` or `none`.
     pub etcd: &'static str,

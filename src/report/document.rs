@@ -25,7 +25,6 @@ pub struct ClusterInfo {
     pub context: Option<String>,
     /// URL of the API server.
     pub server: Option<String>,
-    /// Its version.
     pub server_version: Option<String>,
 }
 
@@ -35,7 +34,6 @@ pub struct ClusterInfo {
 pub struct InstallInfo {
     /// Helm release.
     pub release: String,
-    /// Namespace.
     pub namespace: String,
     /// Version of the chart, as its labels say.
     pub chart_version: Option<String>,
@@ -45,13 +43,10 @@ pub struct InstallInfo {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Header {
-    /// [`API_VERSION`].
     pub api_version: &'static str,
     /// Kind of the document.
     pub kind: &'static str,
-    /// Version of this tool.
     pub tool_version: &'static str,
-    /// Cluster.
     pub cluster: ClusterInfo,
     /// `live` or `files`.
     pub source: &'static str,
@@ -85,7 +80,6 @@ pub struct DrainResult {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct NodeResult {
-    /// Node.
     pub node: String,
     /// The worst that can be reached.
     pub outcome: DrainOutcome,
@@ -114,7 +108,6 @@ pub enum Action {
 }
 
 impl Action {
-    /// The word for it.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Evict => "evict",
@@ -155,7 +148,6 @@ pub enum ReplacementOutcome {
 }
 
 impl ReplacementOutcome {
-    /// The word for it.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::None => "none",
@@ -174,7 +166,6 @@ impl ReplacementOutcome {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct NodeReason {
-    /// The reason.
     pub reason: String,
     /// How many nodes it holds for.
     pub count: usize,
@@ -186,7 +177,6 @@ pub struct NodeReason {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Replacement {
-    /// Outcome.
     pub outcome: ReplacementOutcome,
     /// Whether every path ends so.
     pub certainty: Certainty,
@@ -200,9 +190,7 @@ pub struct Replacement {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct OwnerInfo {
-    /// Kind.
     pub kind: String,
-    /// Name.
     pub name: String,
 }
 
@@ -210,14 +198,11 @@ pub struct OwnerInfo {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct EvictionRow {
-    /// Pod.
     pub pod: String,
     /// The pod that was read, where this one has taken its place in an earlier drain.
     #[serde(skip)]
     pub stands_for: Option<String>,
-    /// Its namespace.
     pub namespace: String,
-    /// Its node.
     pub node: String,
     /// Its controller.
     pub owner: Option<OwnerInfo>,
@@ -230,7 +215,6 @@ pub struct EvictionRow {
     pub budgets: Vec<String>,
     /// In which round of its node it goes, from 1; `null` where nothing is sent.
     pub round: Option<u32>,
-    /// Its replacement.
     pub replacement: Replacement,
     /// Whether it is stopped but not deleted, and kubectl goes on without it.
     #[serde(skip)]
@@ -260,7 +244,6 @@ pub enum ServedKind {
     ApiService,
     /// A conversion webhook.
     Conversion,
-    /// A Service.
     Service,
 }
 
@@ -279,7 +262,6 @@ pub enum Until {
 }
 
 impl Until {
-    /// The word for it.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Already => "already",
@@ -294,7 +276,6 @@ impl Until {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct UnservedRow {
-    /// Kind.
     pub what: ServedKind,
     /// Name of the configuration, APIService, CRD or Service.
     pub name: String,
@@ -317,9 +298,7 @@ pub struct UnservedRow {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LeaderRow {
-    /// Lease.
     pub lease: String,
-    /// Its namespace.
     pub namespace: String,
     /// Pod that holds it.
     pub holder: String,
@@ -333,9 +312,7 @@ pub struct LeaderRow {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Span {
-    /// The least.
     pub least: i64,
-    /// The most.
     pub most: i64,
 }
 
@@ -355,11 +332,8 @@ impl Span {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct WorkloadLoss {
-    /// Kind.
     pub kind: String,
-    /// Namespace.
     pub namespace: String,
-    /// Name.
     pub name: String,
     /// Ready pods before the drain.
     pub before: i64,
@@ -384,7 +358,6 @@ pub struct WorkloadLoss {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct NodeLoad {
-    /// Node.
     pub node: String,
     /// What is counted: requests of `cpu` or `memory`, whichever is shorter in the cluster.
     pub resource: &'static str,
@@ -414,14 +387,12 @@ pub struct After {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct DrainPreflight {
-    /// Common fields.
     #[serde(flatten)]
     pub header: Header,
     /// Nodes, in the order in which kubectl takes them.
     pub nodes: Vec<String>,
     /// Flags that the verdict holds for.
     pub flags: Vec<String>,
-    /// Verdict.
     pub verdict: Verdict,
     /// How the drain ends.
     pub drain: DrainResult,
@@ -457,7 +428,6 @@ pub struct DrainPreflight {
     /// Those of its nodes that are cordoned already.
     #[serde(skip)]
     pub cordoned: Vec<String>,
-    /// What was not assessed.
     pub not_assessed: Vec<NotAssessed>,
     /// Ways out, the best first: changes with which the drain finishes, or takes less down.
     pub ways: Vec<Way>,
@@ -471,7 +441,6 @@ pub struct DrainPreflight {
 /// A workload that runs fewer replicas for a while. In documents it is a sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FewerReplicas {
-    /// Its name.
     pub name: String,
     /// How many, and until when; without its end.
     pub said: String,
@@ -536,7 +505,6 @@ pub struct Way {
     pub delete_node: Option<String>,
     /// Commands before the drain, in their order.
     pub before: Vec<String>,
-    /// The drain.
     pub drain_command: String,
     /// Commands after the work on the nodes, which put everything back.
     pub after: Vec<String>,
@@ -545,7 +513,6 @@ pub struct Way {
     pub lasting: Vec<String>,
     /// How the drain then ends.
     pub outcome: DrainOutcome,
-    /// Its verdict.
     pub verdict: Verdict,
     /// Whether it ends so wherever the scheduler puts new pods.
     pub certainty: Certainty,

@@ -20,7 +20,6 @@ use super::words::{NAMED, counted, object, sentence, some_of};
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct DrainPlan {
-    /// Common fields.
     #[serde(flatten)]
     pub header: Header,
     /// The worst of the steps; `unsafe` where a node never drains.
@@ -44,7 +43,6 @@ pub struct DrainPlan {
     pub baseline: Vec<Baseline>,
     /// Findings of the steps, worst first, without those that are info.
     pub findings: Vec<Finding>,
-    /// What was not assessed.
     pub not_assessed: Vec<NotAssessed>,
     /// What those who mostly drain these nodes would do.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -57,7 +55,6 @@ pub struct DrainPlan {
 pub struct PlanStep {
     /// From 1.
     pub number: usize,
-    /// Nodes.
     pub nodes: Vec<String>,
     /// Verdict of their drain, from the cluster as the step before leaves it.
     pub verdict: Verdict,
@@ -108,13 +105,11 @@ pub struct Back {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct BlockedNode {
-    /// Node.
     pub node: String,
     /// Code of the finding that says why.
     pub code: Option<Code>,
     /// What stands in the way.
     pub object: Option<ObjectRef>,
-    /// Why.
     pub why: String,
     /// What to do.
     pub remedy: Remedy,
@@ -127,9 +122,7 @@ pub struct BlockedNode {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Apart {
-    /// Nodes.
     pub nodes: Vec<String>,
-    /// Why.
     pub why: String,
 }
 
@@ -137,7 +130,6 @@ pub struct Apart {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct AtMost {
-    /// At most.
     pub at_most: usize,
 }
 
@@ -145,7 +137,6 @@ pub struct AtMost {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Moves {
-    /// At least.
     pub at_least: usize,
     /// At most: each time to a node whose turn is still to come.
     pub at_most: usize,
@@ -155,14 +146,11 @@ pub struct Moves {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Baseline {
-    /// Node.
     pub node: String,
     /// Changes with each start of the machine; empty where it was not told.
     #[serde(rename = "bootID")]
     pub boot_id: String,
-    /// Version of its kubelet.
     pub kubelet_version: String,
-    /// Whether it was cordoned.
     pub cordoned: bool,
     /// Whether its kubelet did not answer.
     #[serde(skip)]

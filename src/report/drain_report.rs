@@ -12,12 +12,9 @@ use super::words::{NAMED, counted, sentence, some_of};
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct DrainReport {
-    /// Common fields.
     #[serde(flatten)]
     pub header: Header,
-    /// Nodes.
     pub nodes: Vec<String>,
-    /// Verdict of the preflight.
     pub preflight: Verdict,
     /// `drained`, `stopped`, `stuck`, `failed`, `declined`, `refused` or `interrupted`.
     pub outcome: Outcome,
@@ -79,9 +76,7 @@ pub struct LeaderMove {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Cordon {
-    /// Node.
     pub node: String,
-    /// Before.
     pub before: bool,
     /// Now.
     pub after: bool,

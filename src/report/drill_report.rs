@@ -17,7 +17,6 @@ const LOOKS: f64 = 2.0;
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct DrillReport {
-    /// Common fields.
     #[serde(flatten)]
     pub header: Header,
     /// Node of the leader, which was drained.
@@ -30,7 +29,6 @@ pub struct DrillReport {
     pub to: Option<String>,
     /// Whether the leader emptied the lease when it ended.
     pub released: bool,
-    /// Seconds without a leader.
     pub without_leader_seconds: Option<f64>,
     /// Seconds from the start of the drain to the new leader.
     pub since_drain_seconds: Option<f64>,
@@ -71,11 +69,9 @@ pub enum DrillOutcome {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ProbeResult {
-    /// What.
     pub name: String,
     /// `kept` or `new`: whether all requests went over one connection.
     pub connection: &'static str,
-    /// Requests.
     pub requests: usize,
     /// Those without a good answer.
     pub failed: usize,

@@ -21,7 +21,6 @@ use super::words::{NAMED, counted, sentence, some_of};
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct DrainPreflights {
-    /// Common fields.
     #[serde(flatten)]
     pub header: Header,
     /// Flags that the verdicts hold for.
@@ -46,9 +45,7 @@ pub struct DrainPreflights {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct NodePreflight {
-    /// Node.
     pub node: String,
-    /// Its verdict.
     pub verdict: Verdict,
     /// Whether the verdict leaves out findings that the caller accepted.
     pub accepted: bool,

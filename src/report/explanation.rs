@@ -12,11 +12,8 @@ use super::table::{Cell, Table};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Explanation {
-    /// [`API_VERSION`].
     pub api_version: &'static str,
-    /// `Explanation`.
     pub kind: &'static str,
-    /// Version of this tool.
     pub tool_version: &'static str,
     /// The code asked about, or every code.
     pub codes: Vec<Explained>,
@@ -26,7 +23,6 @@ pub struct Explanation {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Explained {
-    /// Code.
     pub code: Code,
     /// The severities that findings with it can have.
     pub severities: Vec<&'static str>,

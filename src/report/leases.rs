@@ -28,9 +28,7 @@ pub struct Leases {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LeaseRow {
-    /// Name.
     pub name: String,
-    /// Namespace.
     pub namespace: String,
     /// Workload whose replicas elect its holder, `kind/name`; `null` for a lease that no
     /// component's election is known to use.
@@ -81,7 +79,6 @@ pub struct LeaseHolder {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct NoSuccessor {
-    /// Pod.
     pub pod: String,
     /// Why not.
     pub why: String,
@@ -91,9 +88,7 @@ pub struct NoSuccessor {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MissingLease {
-    /// Name.
     pub name: String,
-    /// Namespace.
     pub namespace: String,
     /// Workload whose replicas should elect its holder, `kind/name`.
     pub component: String,

@@ -28,9 +28,7 @@ pub struct ServedModel {
     pub model: String,
     /// Namespace of its pod.
     pub namespace: String,
-    /// Pod.
     pub pod: String,
-    /// Its node.
     pub node: String,
     /// Other nodes that the same replica runs on: it ends as a whole.
     pub spans: Vec<String>,

@@ -64,7 +64,6 @@ pub struct Page {
 pub struct Section {
     /// Heading, in forms that have headings; empty for none.
     pub heading: &'static str,
-    /// Its blocks.
     pub blocks: Vec<Block>,
 }
 
@@ -109,7 +108,6 @@ impl Block {
 /// The answer: a verdict, its reason, and what to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Headline {
-    /// Verdict.
     pub verdict: Verdict,
     /// Whether the verdict leaves out findings that the caller accepted.
     pub accepted: bool,
@@ -133,18 +131,15 @@ pub struct Prose {
     pub depth: usize,
     /// What it says something about, without a colon; may be empty.
     pub label: String,
-    /// Text.
     pub text: String,
 }
 
 /// A finding, or what is said about several alike.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Item {
-    /// Severity.
     pub severity: Severity,
     /// Whether it is out of the verdict.
     pub accepted: bool,
-    /// Code.
     pub code: Code,
     /// What it is about.
     pub subject: String,
@@ -158,7 +153,6 @@ pub struct Item {
     pub remedy: Remedy,
     /// Commands for it, where there are several.
     pub commands: Vec<String>,
-    /// Why.
     pub why: String,
     /// Facts that show it, each on its own.
     pub facts: Vec<String>,

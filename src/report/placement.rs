@@ -128,7 +128,6 @@ pub enum ReplicaState {
 }
 
 impl ReplicaState {
-    /// The word for it.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Ready => "ready",
@@ -163,7 +162,6 @@ impl ReplicaState {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Replica {
-    /// Pod.
     pub pod: String,
     /// Node; `null` where it has none yet.
     pub node: Option<String>,
@@ -171,7 +169,6 @@ pub struct Replica {
     pub zone: Option<String>,
     /// Region of the node; `null` where no label tells.
     pub region: Option<String>,
-    /// State.
     pub state: ReplicaState,
     /// Why it is not Ready; `null` where it is, or nothing tells.
     pub reason: Option<String>,
@@ -183,7 +180,6 @@ pub struct Replica {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LossOfNode {
-    /// Node.
     pub node: String,
     /// Ready replicas elsewhere.
     pub left: i64,
@@ -196,7 +192,6 @@ pub struct LossOfNode {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LossOfZone {
-    /// Zone.
     pub zone: String,
     /// Ready replicas elsewhere.
     pub left: i64,
@@ -209,9 +204,7 @@ pub struct LossOfZone {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct DaemonSetCount {
-    /// Name.
     pub name: String,
-    /// Namespace.
     pub namespace: String,
     /// Nodes that should run a pod.
     pub desired: i64,
@@ -223,7 +216,6 @@ pub struct DaemonSetCount {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct NodeState {
-    /// Name.
     pub name: String,
     /// Zone; `null` where no label tells.
     pub zone: Option<String>,

@@ -21,14 +21,11 @@ use super::words::{NAMED, counted, sentence, some_of};
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct DrainerRun {
-    /// Common fields.
     #[serde(flatten)]
     pub header: Header,
     /// Who drains.
     pub by: DrainerInfo,
-    /// The nodes.
     pub nodes: Vec<String>,
-    /// Verdict.
     pub verdict: Verdict,
     /// How the run ends.
     pub drain: DrainResult,
@@ -68,7 +65,6 @@ pub struct DrainerRun {
     pub settings: Vec<SettingInfo>,
     /// Findings, worst first, without those that are info.
     pub findings: Vec<Finding>,
-    /// What was not assessed.
     pub not_assessed: Vec<NotAssessed>,
 }
 
@@ -78,7 +74,6 @@ pub struct DrainerRun {
 pub struct OtherDrainer {
     /// Its name behind `--by`.
     pub name: &'static str,
-    /// Verdict.
     pub verdict: Verdict,
     /// How its run ends.
     pub outcome: DrainOutcome,
@@ -164,11 +159,8 @@ impl DrainerInfo {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ForcedPod {
-    /// Namespace.
     pub namespace: String,
-    /// Pod.
     pub pod: String,
-    /// Its node.
     pub node: String,
     /// The budgets over it.
     pub budgets: Vec<String>,
@@ -190,7 +182,6 @@ impl ForcedPod {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct RunStep {
-    /// Nodes.
     pub nodes: Vec<String>,
     /// Verdict of their drain, from the cluster as the step before leaves it.
     pub verdict: Verdict,

@@ -21,17 +21,14 @@ use super::words::{NAMED, counted, sentence, some_of, span};
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct StuckNodes {
-    /// Common fields.
     #[serde(flatten)]
     pub header: Header,
-    /// Verdict.
     pub verdict: Verdict,
     /// The nodes that are cordoned, tainted by who drains them, or being deleted; first those that are
     /// stuck.
     pub nodes: Vec<HeldNode>,
     /// Why nodes are stuck, and which were forgotten, worst first.
     pub findings: Vec<Finding>,
-    /// What was not assessed.
     pub not_assessed: Vec<NotAssessed>,
 }
 
@@ -54,7 +51,6 @@ pub enum HeldState {
 }
 
 impl HeldState {
-    /// The word for it.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Stuck => "stuck",
@@ -71,7 +67,6 @@ impl HeldState {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct HeldNode {
-    /// Node.
     pub node: String,
     /// How far its drain is.
     pub state: HeldState,
@@ -129,9 +124,7 @@ impl GivesUp {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LeftPod {
-    /// Namespace.
     pub namespace: String,
-    /// Pod.
     pub pod: String,
     /// Whether it is ending.
     pub terminating: bool,

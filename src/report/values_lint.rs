@@ -13,7 +13,6 @@ use super::words::sentence;
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ValuesLint {
-    /// Common fields.
     #[serde(flatten)]
     pub header: Header,
     /// The files, in the order in which helm takes them.
@@ -21,11 +20,9 @@ pub struct ValuesLint {
     /// The answer in short, which every document gets from its page.
     #[serde(skip)]
     pub headline: Summary,
-    /// Verdict.
     pub verdict: Verdict,
     /// Findings, worst first.
     pub findings: Vec<Finding>,
-    /// What was not assessed.
     pub not_assessed: Vec<NotAssessed>,
     /// How many findings `--fix` mends.
     pub fixable: usize,

@@ -17,10 +17,8 @@ use super::words::{counted, sentence};
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Verification {
-    /// Common fields.
     #[serde(flatten)]
     pub header: Header,
-    /// Verdict.
     pub verdict: Verdict,
     /// Whether the install goes on without any one of its nodes; `null` where that is not known.
     pub survives_any_node: Option<bool>,
@@ -30,7 +28,6 @@ pub struct Verification {
     pub checks: Vec<Check>,
     /// Findings, worst first.
     pub findings: Vec<Finding>,
-    /// What was not assessed.
     pub not_assessed: Vec<NotAssessed>,
 }
 
@@ -38,7 +35,6 @@ pub struct Verification {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Check {
-    /// The component.
     pub component: String,
     /// What should hold.
     pub what: &'static str,

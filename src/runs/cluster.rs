@@ -119,11 +119,8 @@ pub fn one_of_each_zone(snapshot: &Snapshot, names: &[String]) -> Vec<String> {
 /// A claim whose data is on the disk of a node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct LocalClaim {
-    /// Its namespace.
     pub namespace: String,
-    /// Its name.
     pub name: String,
-    /// The node.
     pub node: String,
     /// Whether no other node has the data, too: a directory may be shared by all of them.
     pub alone: bool,

@@ -34,7 +34,6 @@ use crate::ways;
 /// Which run is asked about.
 #[derive(Clone, Copy, Debug)]
 pub struct Asked<'a> {
-    /// The drainer.
     pub drainer: &'a Drainer,
     /// The nodes, and how the user reaches the cluster; its flags are not heeded.
     pub request: &'a Request,

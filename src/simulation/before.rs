@@ -45,16 +45,13 @@ type Pods = Rc<Vec<PodId>>;
 pub struct Made {
     /// Its name.
     pub controller: String,
-    /// The pods.
     pub pods: Vec<Member>,
 }
 
 /// A pod of a workload, with what each drain from its workload asks.
 #[derive(Clone, Copy, Debug)]
 pub struct Member {
-    /// Its index.
     pub index: PodId,
-    /// Whether it is Ready.
     pub ready: bool,
     /// Whether it has a node.
     pub bound: bool,

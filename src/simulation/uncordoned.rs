@@ -19,7 +19,6 @@ pub struct AfterUncordon {
     pub created: bool,
     /// Whether it has a node.
     pub placed: bool,
-    /// Whether it is Ready.
     pub ready: bool,
     /// Whether it waits until somebody opens its gate, as once there is room.
     pub gated: bool,

@@ -16,7 +16,6 @@ pub enum Of {
     /// Nobody said; the keys tell.
     #[default]
     Unknown,
-    /// The operator's.
     Operator,
     /// GPUStack's own.
     Gpustack,

@@ -13,7 +13,6 @@ use super::source::{Source, Spot, Unreadable};
 pub struct Raw {
     /// What it is, as the rest of "it is …".
     pub what: String,
-    /// The command.
     pub command: String,
     /// Whether it is no YAML for that.
     pub breaks: bool,

@@ -26,7 +26,6 @@ const SIZE: usize = 2_000_000;
 pub struct Node {
     /// Where it stands.
     pub at: Spot,
-    /// What it is.
     pub data: Data,
 }
 
@@ -59,11 +58,9 @@ pub struct Map {
 /// A key with its value.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
-    /// Key.
     pub key: String,
     /// Where the key stands.
     pub at: Spot,
-    /// Value.
     pub value: Node,
 }
 

@@ -23,9 +23,7 @@ pub enum Problem {
     Refused(&'static str),
     /// A pod stays.
     Stays {
-        /// Its namespace.
         namespace: String,
-        /// Its workload.
         workload: Option<WorkloadKey>,
         /// Names of the budgets over it.
         budgets: Vec<String>,

@@ -49,7 +49,6 @@ pub enum Goal {
 /// A drain from a cluster with changes.
 #[derive(Debug)]
 pub struct Judged {
-    /// Its document.
     pub document: DrainPreflight,
     /// What is wrong with it.
     pub problems: Problems,

@@ -34,7 +34,6 @@ use super::{CHECKS, Context, after, leaders, losses, models, serving};
 pub struct Request {
     /// Nodes, in the order in which kubectl takes them.
     pub nodes: Vec<String>,
-    /// Flags of the drain.
     pub flags: DrainFlags,
     /// The flags as words, for the document and the command line.
     pub flag_words: Vec<String>,
@@ -138,7 +137,6 @@ pub fn judge(
 pub(super) struct Judged {
     /// Findings, worst first.
     pub findings: Vec<Finding>,
-    /// What was not assessed.
     pub not_assessed: Vec<NotAssessed>,
     /// What an `unknown` comes to if that changes nothing.
     pub provided: Option<Provided>,

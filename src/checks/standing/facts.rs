@@ -52,7 +52,6 @@ pub struct Facts<'a> {
 pub struct Workload<'a> {
     /// Its name.
     pub key: WorkloadKey,
-    /// The component that it is.
     pub id: Option<ComponentId>,
     /// The Deployment, if it is one.
     pub deployment: Option<&'a Deployment>,
@@ -73,7 +72,6 @@ pub struct Workload<'a> {
 /// An election and who won it.
 #[derive(Debug)]
 pub struct FoundElection<'a> {
-    /// The election.
     pub rule: Election,
     /// Its lease, where there is one; what was not read, where that is not known.
     pub lease: Result<Option<&'a Lease>, NotRead>,

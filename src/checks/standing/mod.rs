@@ -26,11 +26,9 @@ pub type Check = for<'a> fn(&Facts<'a>) -> Vec<Finding>;
 /// Who raises a check's findings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Topic {
-    /// `placement`.
     Placement,
     /// `pdb`.
     Budgets,
-    /// `leases`.
     Leases,
 }
 

@@ -44,11 +44,8 @@ pub enum Unreachable {
 /// A kind of entry of a kubeconfig.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Entry {
-    /// A context.
     Context,
-    /// A cluster.
     Cluster,
-    /// A user.
     User,
 }
 
@@ -102,7 +99,6 @@ pub enum ConnectError {
     UnknownName {
         /// What was named.
         what: Entry,
-        /// The name.
         name: String,
         /// Names of that kind that exist.
         known: Vec<String>,
@@ -115,7 +111,6 @@ pub enum ConnectError {
     /// A certificate or a token that cannot be loaded.
     #[error("cannot load {what}: {message}")]
     Material {
-        /// What.
         what: &'static str,
         /// Why.
         message: String,
@@ -123,7 +118,6 @@ pub enum ConnectError {
     /// The command that should print the credential does not exist.
     #[error("the credential plugin {command:?}, which the kubeconfig names, was not found")]
     ExecMissing {
-        /// The command.
         command: String,
         /// How to get it, as the kubeconfig says.
         install: Option<String>,
@@ -131,7 +125,6 @@ pub enum ConnectError {
     /// The command that should print the credential failed.
     #[error("the credential plugin {command:?} failed: {message}")]
     ExecFailed {
-        /// The command.
         command: String,
         /// What it said.
         message: String,
@@ -140,7 +133,6 @@ pub enum ConnectError {
     #[error("kubectl's preferences {} forbid the credential plugin {command:?}, which the \
         kubeconfig names", file.display())]
     ExecForbidden {
-        /// The command.
         command: String,
         /// The preferences.
         file: PathBuf,
@@ -156,7 +148,6 @@ pub enum ConnectError {
     Proxy {
         /// The API server.
         server: String,
-        /// The proxy.
         proxy: String,
         /// What happened.
         message: String,
@@ -166,7 +157,6 @@ pub enum ConnectError {
     Unreachable {
         /// The API server.
         server: String,
-        /// How.
         how: Unreachable,
         /// What happened.
         message: String,
@@ -176,7 +166,6 @@ pub enum ConnectError {
     Tls {
         /// The API server.
         server: String,
-        /// How.
         how: TlsFailure,
         /// What happened.
         message: String,

@@ -24,11 +24,8 @@ pub(super) struct Resolved {
 /// The names in the kubeconfig files.
 #[derive(Clone, Debug, Default)]
 pub struct KubeconfigNames {
-    /// Of contexts.
     pub contexts: Vec<String>,
-    /// Of clusters.
     pub clusters: Vec<String>,
-    /// Of users.
     pub users: Vec<String>,
 }
 

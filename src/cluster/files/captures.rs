@@ -56,7 +56,6 @@ impl Listed {
 /// What all inputs held together.
 #[derive(Debug, Default)]
 pub(super) struct Held {
-    /// Lists.
     pub(super) lists: Vec<Listed>,
     /// Kinds of objects that no list held.
     pub(super) single: BTreeSet<Kind>,

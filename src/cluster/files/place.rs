@@ -3,9 +3,7 @@
 /// A place in an input: line and column, both from 1, columns in characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Place {
-    /// Line.
     pub line: u32,
-    /// Column.
     pub column: u32,
 }
 

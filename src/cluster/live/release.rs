@@ -35,7 +35,6 @@ pub enum ReleaseError {
     Missing {
         /// Name of the release.
         release: String,
-        /// Namespace.
         namespace: String,
     },
     /// The server or what it has is odd.

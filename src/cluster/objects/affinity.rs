@@ -32,7 +32,6 @@ slim! {
 
     /// A node selector: terms are ORed.
     struct NodeSelector {
-        /// Terms.
         node_selector_terms: Vec<NodeSelectorTerm>,
     }
 
@@ -56,7 +55,6 @@ slim! {
     struct WeightedPodAffinityTerm {
         /// From 1 to 100.
         weight: i64,
-        /// The term.
         pod_affinity_term: PodAffinityTerm,
     }
 

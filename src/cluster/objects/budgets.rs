@@ -10,7 +10,6 @@ slim! {
     struct PodDisruptionBudget {
         /// Group and version that it was written in, until [`PodDisruptionBudget::upgrade`].
         api_version: String,
-        /// Metadata.
         metadata: Meta,
         /// What is wanted.
         spec: PodDisruptionBudgetSpec,
@@ -40,7 +39,6 @@ slim! {
         current_healthy: i64,
         /// Healthy pods wanted.
         desired_healthy: i64,
-        /// Pods expected.
         expected_pods: i64,
         /// Evicted pods that were not yet seen to go.
         disrupted_pods: BTreeMap<String, serde_json::Value>,

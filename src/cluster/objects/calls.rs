@@ -6,15 +6,12 @@ use super::{Condition, LabelSelector, Meta, Present};
 slim! {
     /// A mutating or validating webhook configuration.
     struct WebhookConfiguration {
-        /// Metadata.
         metadata: Meta,
-        /// Its webhooks.
         webhooks: Vec<Webhook>,
     }
 
     /// A webhook.
     struct Webhook {
-        /// Name.
         name: String,
         /// Where it is called.
         client_config: WebhookClientConfig,
@@ -36,9 +33,7 @@ slim! {
 
     /// A CEL condition on a webhook.
     struct MatchCondition {
-        /// Name.
         name: String,
-        /// Expression.
         expression: String,
     }
 
@@ -52,9 +47,7 @@ slim! {
 
     /// A reference to a Service.
     struct ServiceReference {
-        /// Namespace.
         namespace: String,
-        /// Name.
         name: String,
         /// Port; absent means 443.
         port: Option<i64>,
@@ -76,7 +69,6 @@ slim! {
 
     /// A registration of an aggregated API.
     struct ApiService {
-        /// Metadata.
         metadata: Meta,
         /// What is wanted.
         spec: ApiServiceSpec,
@@ -86,9 +78,7 @@ slim! {
 
     /// What is wanted of an aggregated API.
     struct ApiServiceSpec {
-        /// API group.
         group: String,
-        /// API version.
         version: String,
         /// Service behind it; absent means the API server itself.
         service: Option<ServiceReference>,
@@ -102,7 +92,6 @@ slim! {
 
     /// A custom resource definition.
     struct CustomResourceDefinition {
-        /// Metadata.
         metadata: Meta,
         /// What is wanted.
         spec: CustomResourceDefinitionSpec,
@@ -112,9 +101,7 @@ slim! {
     struct CustomResourceDefinitionSpec {
         /// API group.
         group: String,
-        /// Names.
         names: CustomResourceNames,
-        /// Versions.
         versions: Vec<CustomResourceVersion>,
         /// How objects are converted between versions.
         conversion: CustomResourceConversion,
@@ -124,25 +111,20 @@ slim! {
     struct CustomResourceNames {
         /// Plural, as in a URL.
         plural: String,
-        /// Kind.
         kind: String,
     }
 
     /// A version of a custom resource.
     struct CustomResourceVersion {
-        /// Name.
         name: String,
-        /// Whether it is served.
         served: bool,
         /// Whether objects are stored in it.
         storage: bool,
-        /// Subresources.
         subresources: CustomResourceSubresources,
     }
 
     /// Subresources of a version.
     struct CustomResourceSubresources {
-        /// The scale subresource.
         scale: Option<Present>,
     }
 
@@ -150,7 +132,6 @@ slim! {
     struct CustomResourceConversion {
         /// `None` or `Webhook`.
         strategy: String,
-        /// The webhook.
         webhook: Option<ConversionWebhook>,
     }
 

@@ -8,7 +8,6 @@ use super::{
 slim! {
     /// A quota.
     struct ResourceQuota {
-        /// Metadata.
         metadata: Meta,
         /// What is allowed.
         spec: ResourceQuotaSpec,
@@ -46,15 +45,12 @@ slim! {
     struct ResourceQuotaStatus {
         /// Bounds that are enforced.
         hard: ResourceList,
-        /// What is used.
         used: ResourceList,
     }
 
     /// A limit range.
     struct LimitRange {
-        /// Metadata.
         metadata: Meta,
-        /// Limits.
         spec: LimitRangeSpec,
     }
 
@@ -82,13 +78,11 @@ slim! {
 
     /// A service account.
     struct ServiceAccount {
-        /// Metadata.
         metadata: Meta,
     }
 
     /// A priority class.
     struct PriorityClass {
-        /// Metadata.
         metadata: Meta,
         /// Priority of its pods.
         value: i64,
@@ -100,7 +94,6 @@ slim! {
 
     /// A runtime class.
     struct RuntimeClass {
-        /// Metadata.
         metadata: Meta,
         /// The handler of the container runtime that runs its pods.
         handler: String,
@@ -126,7 +119,6 @@ slim! {
 
     /// A policy in CEL on what may be written.
     struct ValidatingAdmissionPolicy {
-        /// Metadata.
         metadata: Meta,
         /// What it is about.
         spec: ValidatingAdmissionPolicySpec,
@@ -147,9 +139,7 @@ slim! {
         resource_rules: Vec<WebhookRule>,
         /// What it is not evaluated for, though a rule names it.
         exclude_resource_rules: Vec<WebhookRule>,
-        /// Namespaces.
         namespace_selector: Option<LabelSelector>,
-        /// Objects.
         object_selector: Option<LabelSelector>,
         /// `Equivalent` (also when absent) or `Exact`.
         match_policy: Option<String>,
@@ -157,7 +147,6 @@ slim! {
 
     /// Puts a policy into force.
     struct ValidatingAdmissionPolicyBinding {
-        /// Metadata.
         metadata: Meta,
         /// What is put into force.
         spec: ValidatingAdmissionPolicyBindingSpec,
@@ -165,7 +154,6 @@ slim! {
 
     /// What a binding puts into force.
     struct ValidatingAdmissionPolicyBindingSpec {
-        /// Name of the policy.
         policy_name: String,
         /// `Deny`, `Warn`, `Audit`.
         validation_actions: Vec<String>,

@@ -6,7 +6,6 @@ use super::{Meta, NodeSelector};
 slim! {
     /// A dynamic resource claim.
     struct ResourceClaim {
-        /// Metadata.
         metadata: Meta,
         /// What is wanted.
         spec: ResourceClaimSpec,
@@ -16,21 +15,17 @@ slim! {
 
     /// What is wanted of a dynamic resource claim.
     struct ResourceClaimSpec {
-        /// Devices.
         devices: DeviceClaim,
     }
 
     /// Devices wanted.
     struct DeviceClaim {
-        /// Requests.
         requests: Vec<DeviceRequest>,
     }
 
     /// A request for devices.
     struct DeviceRequest {
-        /// Name.
         name: String,
-        /// Exactly this.
         exactly: Option<DeviceSubRequest>,
         /// The first of these that there is.
         first_available: Vec<DeviceSubRequest>,
@@ -42,7 +37,6 @@ slim! {
     struct DeviceSubRequest {
         /// Name among alternatives.
         name: String,
-        /// Class.
         device_class_name: String,
     }
 
@@ -64,13 +58,11 @@ slim! {
     struct ClaimConsumer {
         /// Resource, such as `pods`.
         resource: String,
-        /// Name.
         name: String,
     }
 
     /// A class of devices.
     struct DeviceClass {
-        /// Metadata.
         metadata: Meta,
         /// What it stands for.
         spec: DeviceClassSpec,

@@ -6,7 +6,6 @@ use super::{Meta, Time};
 slim! {
     /// A lease.
     struct Lease {
-        /// Metadata.
         metadata: Meta,
         /// Record of the election.
         spec: LeaseSpec,

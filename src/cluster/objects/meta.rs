@@ -133,13 +133,11 @@ pub struct OwnerReference {
     /// Group and version, such as `apps/v1`.
     #[serde(deserialize_with = "served", skip_serializing_if = "is_zero")]
     pub api_version: String,
-    /// Kind of the owner.
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub kind: String,
     /// Name of the owner, in the namespace of the owned object or cluster-scoped.
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub name: String,
-    /// UID of the owner.
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub uid: String,
     /// Whether this owner is the managing controller; at most one is.
@@ -230,7 +228,6 @@ impl Serialize for Time {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Deserialize, Serialize)]
 #[serde(rename_all = "camelCase", default, remote = "Self")]
 pub struct ObjectMeta {
-    /// Name.
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub name: String,
     /// Namespace; empty for cluster-scoped objects.
@@ -239,7 +236,6 @@ pub struct ObjectMeta {
     /// UID; empty in files written by hand.
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub uid: String,
-    /// Labels.
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub labels: Shared<StringMap>,
     /// Annotations, those that a rule reads.
@@ -257,7 +253,6 @@ pub struct ObjectMeta {
     /// What must be removed before a deleted object goes.
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub finalizers: Shared<Vec<String>>,
-    /// Owners.
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub owner_references: Shared<Vec<OwnerReference>>,
     /// By which version it is written.
@@ -269,7 +264,6 @@ pub struct ObjectMeta {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Deserialize, Serialize)]
 #[serde(from = "ObjectMeta", into = "ObjectMeta")]
 pub struct Meta {
-    /// Name.
     pub name: String,
     /// Namespace; empty for cluster-scoped objects.
     pub namespace: Shared<String>,

@@ -8,7 +8,6 @@ use super::{Condition, Meta, ResourceList, Time};
 slim! {
     /// A node.
     struct Node {
-        /// Metadata.
         metadata: Meta,
         /// What is wanted of it.
         spec: NodeSpec,
@@ -20,16 +19,13 @@ slim! {
     struct NodeSpec {
         /// Cordoned.
         unschedulable: bool,
-        /// Taints.
         taints: Shared<Vec<Taint>>,
     }
 
     /// A taint.
     #[derive(PartialOrd, Ord)]
     struct Taint {
-        /// Key.
         key: String,
-        /// Value.
         value: String,
         /// `NoSchedule`, `PreferNoSchedule` or `NoExecute`.
         effect: String,
@@ -43,7 +39,6 @@ slim! {
         allocatable: Shared<ResourceList>,
         /// Conditions, `Ready` among them.
         conditions: Shared<Vec<Condition>>,
-        /// Addresses.
         addresses: Shared<Vec<NodeAddress>>,
         /// What its container runtime can do.
         features: NodeFeatures,
@@ -79,7 +74,6 @@ slim! {
     struct NodeSystemInfo {
         /// Name and version of what runs its containers; empty where no kubelet reports.
         container_runtime_version: Shared<String>,
-        /// Version of the kubelet.
         kubelet_version: Shared<String>,
         /// Name and version of its operating system.
         os_image: Shared<String>,
@@ -91,13 +85,11 @@ slim! {
     struct NodeAddress {
         /// `InternalIP`, `Hostname` and so on.
         kind as "type": String,
-        /// The address.
         address: String,
     }
 
     /// A member of etcd, as k0s keeps it (`k0sproject/k0s`, `pkg/apis/etcd/v1beta1/types.go`).
     struct EtcdMember {
-        /// Metadata.
         metadata: Meta,
         /// What is known of it.
         status: EtcdMemberStatus,
@@ -113,7 +105,6 @@ slim! {
 
     /// What Karpenter knows of a node (`kubernetes-sigs/karpenter`, `pkg/apis/v1/nodeclaim.go`).
     struct NodeClaim {
-        /// Metadata.
         metadata: Meta,
         /// What is wanted of the node.
         spec: NodeClaimSpec,
@@ -129,13 +120,11 @@ slim! {
 
     /// Which node a NodeClaim is.
     struct NodeClaimStatus {
-        /// Its name.
         node_name: String,
     }
 
     /// A machine of Cluster API (`kubernetes-sigs/cluster-api`, `api/core/v1beta2/machine_types.go`).
     struct Machine {
-        /// Metadata.
         metadata: Meta,
         /// What is wanted of it.
         spec: MachineSpec,
@@ -157,7 +146,6 @@ slim! {
 
     /// A namespace.
     struct Namespace {
-        /// Metadata.
         metadata: Meta,
         /// State.
         status: NamespaceStatus,

@@ -30,9 +30,7 @@ slim! {
         affinity: Shared<Affinity>,
         /// Taints it tolerates.
         tolerations: Shared<Vec<Toleration>>,
-        /// Topology spread constraints.
         topology_spread_constraints: Shared<Vec<TopologySpreadConstraint>>,
-        /// Containers.
         containers: Shared<Vec<Container>>,
         /// Init containers, restartable ones (sidecars) among them.
         init_containers: Shared<Vec<Container>>,
@@ -47,7 +45,6 @@ slim! {
         resource_claims: Shared<Vec<PodResourceClaim>>,
         /// Priority, resolved from the class at creation.
         priority: Option<i64>,
-        /// Name of its priority class.
         priority_class_name: Option<String>,
         /// `Never` keeps it from preempting others.
         preemption_policy: Option<String>,
@@ -61,9 +58,7 @@ slim! {
         readiness_gates: Shared<Vec<ReadinessGate>>,
         /// Gates that keep the scheduler from looking at it.
         scheduling_gates: Shared<Vec<SchedulingGate>>,
-        /// Service account.
         service_account_name: Option<String>,
-        /// Runtime class.
         runtime_class_name: Option<String>,
         /// Seconds it may take to end; absent means 30.
         termination_grace_period_seconds: Option<i64>,
@@ -81,25 +76,21 @@ slim! {
 
     /// The group of pods that the scheduler places together.
     struct PodSchedulingGroup {
-        /// Name of a PodGroup.
         pod_group_name: Option<String>,
     }
 
     /// The group of pods that the scheduler of 1.35 places together.
     struct WorkloadReference {
-        /// Name of a Workload.
         name: String,
     }
 
     /// A condition that somebody has to set before a pod is Ready.
     struct ReadinessGate {
-        /// Type of the condition.
         condition_type: String,
     }
 
     /// A gate in front of the scheduler.
     struct SchedulingGate {
-        /// Name.
         name: String,
     }
 
@@ -115,9 +106,7 @@ slim! {
 
     /// A container.
     struct Container {
-        /// Name.
         name: String,
-        /// Image.
         image: Shared<String>,
         /// `Never` where the node must have the image already.
         image_pull_policy: PullPolicy,
@@ -135,11 +124,8 @@ slim! {
         restart_policy: Option<String>,
         /// What an exit of it does.
         restart_policy_rules: Shared<Vec<RestartRule>>,
-        /// Liveness probe.
         liveness_probe: Shared<Option<Probe>>,
-        /// Readiness probe.
         readiness_probe: Shared<Option<Probe>>,
-        /// Startup probe.
         startup_probe: Shared<Option<Probe>>,
     }
 
@@ -159,7 +145,6 @@ slim! {
 
     /// A declared container port.
     struct ContainerPort {
-        /// Name.
         name: String,
         /// Port in the pod.
         container_port: i64,
@@ -185,7 +170,6 @@ slim! {
     struct ProbeTarget {
         /// Host; empty means the pod's address.
         host: String,
-        /// Port.
         port: Option<PortRef>,
     }
 
@@ -193,19 +177,15 @@ slim! {
     struct SecurityContext {
         /// Like a process of the node itself.
         privileged: bool,
-        /// Capabilities.
         capabilities: Capabilities,
         /// Whether a process may gain more than its parent has.
         allow_privilege_escalation: Option<bool>,
         /// Whether the kubelet refuses to run it as root.
         run_as_non_root: Option<bool>,
-        /// User.
         run_as_user: Option<i64>,
         /// `Default` (also when empty) or `Unmasked`.
         proc_mount: String,
-        /// Seccomp profile.
         seccomp_profile: Option<SecurityProfile>,
-        /// `AppArmor` profile.
         app_armor_profile: Option<SecurityProfile>,
         /// `SELinux` label.
         se_linux_options: SeLinuxOptions,
@@ -233,17 +213,13 @@ slim! {
 
     /// An `SELinux` label.
     struct SeLinuxOptions {
-        /// User.
         user: String,
-        /// Role.
         role: String,
-        /// Type.
         kind as "type": String,
     }
 
     /// A kernel parameter.
     struct Sysctl {
-        /// Name.
         name: String,
     }
 

@@ -12,7 +12,6 @@ use super::{Meta, ObjectMeta, PodSpec, ResourceList, ResourceRequirements, Time}
 slim! {
     /// A pod as it is written.
     struct WrittenPod {
-        /// Metadata.
         metadata: ObjectMeta,
         /// What it asks for, and its node.
         spec: BoundSpec,
@@ -24,7 +23,6 @@ slim! {
     struct WrittenStatus {
         /// `Pending`, `Running`, `Succeeded`, `Failed` or `Unknown`.
         phase: Shared<String>,
-        /// Conditions.
         conditions: Shared<Vec<Condition>>,
         /// State of the containers.
         container_statuses: Shared<Vec<ContainerStatus>>,
@@ -45,7 +43,6 @@ slim! {
 
     /// State of a container.
     struct ContainerStatus {
-        /// Container name.
         name: String,
         /// Passing its readiness probe.
         ready: bool,
@@ -74,7 +71,6 @@ slim! {
 
     /// A status condition.
     struct Condition {
-        /// Type.
         kind as "type": Shared<String>,
         /// `True`, `False` or `Unknown`.
         status: Shared<String>,
@@ -165,7 +161,6 @@ pub struct PodStatus {
     pub pod_ip: CompactString,
     /// When the kubelet took it up.
     pub start_time: Time,
-    /// The others.
     others: Shared<WrittenStatus>,
 }
 

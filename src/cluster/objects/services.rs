@@ -6,7 +6,6 @@ use super::{Meta, PortRef, StringMap};
 slim! {
     /// A Service.
     struct Service {
-        /// Metadata.
         metadata: Meta,
         /// What is wanted.
         spec: ServiceSpec,
@@ -22,7 +21,6 @@ slim! {
         cluster_ip as "clusterIP": String,
         /// Pods behind it; empty means that somebody else writes its endpoints.
         selector: StringMap,
-        /// Ports.
         ports: Vec<ServicePort>,
         /// Whether pods that are not ready are published too.
         publish_not_ready_addresses: bool,
@@ -30,9 +28,7 @@ slim! {
 
     /// A port of a Service.
     struct ServicePort {
-        /// Name.
         name: String,
-        /// Port of the Service.
         port: i64,
         /// Port of the pods; absent means the same as `port`.
         target_port: Option<PortRef>,
@@ -44,15 +40,12 @@ slim! {
     struct EndpointSlice {
         /// Metadata; the label `kubernetes.io/service-name` names the Service.
         metadata: Meta,
-        /// Endpoints.
         endpoints: Vec<Endpoint>,
-        /// Ports.
         ports: Vec<EndpointPort>,
     }
 
     /// An endpoint.
     struct Endpoint {
-        /// Addresses.
         addresses: Vec<String>,
         /// State.
         conditions: EndpointConditions,
@@ -70,7 +63,6 @@ slim! {
 
     /// A port of an EndpointSlice.
     struct EndpointPort {
-        /// Name.
         name: String,
         /// Number; absent means every port.
         port: Option<i64>,
@@ -78,11 +70,8 @@ slim! {
 
     /// An object behind an endpoint.
     struct TargetRef {
-        /// Kind.
         kind: String,
-        /// Namespace.
         namespace: String,
-        /// Name.
         name: String,
     }
 }

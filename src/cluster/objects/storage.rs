@@ -6,7 +6,6 @@ use super::{LabelSelector, Meta, NodeSelector, Present, ResourceList, ResourceRe
 slim! {
     /// A claim for storage.
     struct PersistentVolumeClaim {
-        /// Metadata.
         metadata: Meta,
         /// What is wanted.
         spec: PersistentVolumeClaimSpec,
@@ -18,7 +17,6 @@ slim! {
     struct PersistentVolumeClaimSpec {
         /// Bound volume.
         volume_name: String,
-        /// Access modes.
         access_modes: Vec<String>,
         /// Storage class; absent at creation means the default one.
         storage_class_name: Option<String>,
@@ -28,7 +26,6 @@ slim! {
         selector: Option<LabelSelector>,
         /// `Filesystem` (also when absent) or `Block`.
         volume_mode: Option<String>,
-        /// Class of attributes.
         volume_attributes_class_name: Option<String>,
     }
 
@@ -40,9 +37,7 @@ slim! {
 
     /// A volume.
     struct PersistentVolume {
-        /// Metadata.
         metadata: Meta,
-        /// What it is.
         spec: PersistentVolumeSpec,
         /// What became of it.
         status: PersistentVolumeStatus,
@@ -56,13 +51,10 @@ slim! {
         claim_ref: Option<ClaimReference>,
         /// How much it holds, as `storage`.
         capacity: ResourceList,
-        /// Access modes.
         access_modes: Vec<String>,
-        /// Storage class.
         storage_class_name: String,
         /// `Filesystem` (also when absent) or `Block`.
         volume_mode: Option<String>,
-        /// Class of attributes.
         volume_attributes_class_name: Option<String>,
         /// A directory of whichever node its pod is on.
         host_path: Option<Present>,
@@ -90,9 +82,7 @@ slim! {
 
     /// A claim named by a volume.
     struct ClaimReference {
-        /// Namespace.
         namespace: String,
-        /// Name.
         name: String,
         /// UID; empty means any claim of the name.
         uid: String,
@@ -106,7 +96,6 @@ slim! {
 
     /// A storage class.
     struct StorageClass {
-        /// Metadata.
         metadata: Meta,
         /// Who makes volumes; `kubernetes.io/no-provisioner` means nobody.
         provisioner: String,
@@ -126,13 +115,11 @@ slim! {
     struct TopologySelectorRequirement {
         /// Label key.
         key: String,
-        /// Values.
         values: Vec<String>,
     }
 
     /// The CSI drivers of a node, whose name it has.
     struct CsiNode {
-        /// Metadata.
         metadata: Meta,
         /// Its drivers.
         spec: CsiNodeSpec,
@@ -140,13 +127,11 @@ slim! {
 
     /// CSI drivers of a node.
     struct CsiNodeSpec {
-        /// Drivers.
         drivers: Vec<CsiNodeDriver>,
     }
 
     /// A CSI driver on a node.
     struct CsiNodeDriver {
-        /// Driver name.
         name: String,
         /// What it takes.
         allocatable: VolumeNodeResources,
@@ -160,7 +145,6 @@ slim! {
 
     /// A CSI driver.
     struct CsiDriver {
-        /// Metadata.
         metadata: Meta,
         /// How it works.
         spec: CsiDriverSpec,
@@ -179,7 +163,6 @@ slim! {
 
     /// A volume on its way to, on, or from a node.
     struct VolumeAttachment {
-        /// Metadata.
         metadata: Meta,
         /// What is wanted.
         spec: VolumeAttachmentSpec,
@@ -189,15 +172,12 @@ slim! {
     struct VolumeAttachmentSpec {
         /// Driver name.
         attacher: String,
-        /// Node.
         node_name: String,
-        /// The volume.
         source: VolumeAttachmentSource,
     }
 
     /// The volume of an attachment.
     struct VolumeAttachmentSource {
-        /// Name of the volume.
         persistent_volume_name: Option<String>,
     }
 

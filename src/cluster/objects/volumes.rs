@@ -11,11 +11,9 @@ use super::slim::slim;
 slim! {
     /// A volume; only the kinds that a rule reads.
     struct Volume {
-        /// Name.
         name: String,
         /// Scratch space that ends with the pod.
         empty_dir: Option<EmptyDir>,
-        /// A claim.
         persistent_volume_claim: Option<ClaimSource>,
         /// A claim made for this pod. With a claim named too: what that one is made from where it
         /// is missing.
@@ -28,13 +26,10 @@ slim! {
         azure_disk: Option<AzureDisk>,
         /// A disk of OpenStack.
         cinder: Option<DiskById>,
-        /// A disk of Portworx.
         portworx_volume: Option<DiskById>,
         /// A directory of the node.
         host_path: Option<Present>,
-        /// NFS.
         nfs: Option<Present>,
-        /// Rados block device.
         rbd: Option<RadosBlockDevice>,
         /// iSCSI.
         iscsi: Option<IscsiDisk>,
@@ -62,9 +57,7 @@ slim! {
 
     /// A disk of Google's cloud, named by a pod.
     struct GcePersistentDisk {
-        /// Name of the disk.
         pd_name: String,
-        /// Whether it is only read.
         read_only: bool,
     }
 
@@ -86,9 +79,7 @@ slim! {
         monitors: Vec<String>,
         /// Pool; empty means `rbd`.
         pool: String,
-        /// Image.
         image: String,
-        /// Whether it is only read.
         read_only: bool,
     }
 
@@ -96,7 +87,6 @@ slim! {
     struct IscsiDisk {
         /// Qualified name of the target.
         iqn: String,
-        /// Whether it is only read.
         read_only: bool,
     }
 
@@ -105,7 +95,6 @@ slim! {
 
     /// A claim named by a volume.
     struct ClaimSource {
-        /// Name of the claim.
         claim_name: String,
     }
 }

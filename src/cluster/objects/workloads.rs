@@ -11,21 +11,17 @@ use super::{
 slim! {
     /// Metadata of the pods that a template makes.
     struct TemplateMeta {
-        /// Labels.
         labels: Shared<StringMap>,
     }
 
     /// A pod template.
     struct PodTemplate {
-        /// Metadata of the pods.
         metadata: TemplateMeta,
-        /// Spec of the pods.
         spec: Shared<PodSpec>,
     }
 
     /// A Deployment.
     struct Deployment {
-        /// Metadata.
         metadata: Meta,
         /// What is wanted.
         spec: DeploymentSpec,
@@ -39,7 +35,6 @@ slim! {
         replicas: Option<i64>,
         /// Pods it owns.
         selector: LabelSelector,
-        /// Template.
         template: PodTemplate,
         /// How a rollout goes.
         strategy: Shared<DeploymentStrategy>,
@@ -77,7 +72,6 @@ slim! {
 
     /// A ReplicaSet, or a ReplicationController read as one.
     struct ReplicaSet {
-        /// Metadata.
         metadata: Meta,
         /// What is wanted.
         spec: ReplicaSetSpec,
@@ -87,13 +81,11 @@ slim! {
     struct ReplicaSetSpec {
         /// Wanted pods; absent means 1.
         replicas: Option<i64>,
-        /// Template.
         template: PodTemplate,
     }
 
     /// A StatefulSet.
     struct StatefulSet {
-        /// Metadata.
         metadata: Meta,
         /// What is wanted.
         spec: StatefulSetSpec,
@@ -105,7 +97,6 @@ slim! {
     struct StatefulSetSpec {
         /// Wanted pods; absent means 1.
         replicas: Option<i64>,
-        /// Template.
         template: PodTemplate,
         /// `OrderedReady` (also when empty) or `Parallel`.
         pod_management_policy: String,
@@ -135,7 +126,6 @@ slim! {
 
     /// What a claim for one pod is made from.
     struct VolumeClaimTemplate {
-        /// Metadata.
         metadata: Meta,
         /// What is wanted.
         spec: PersistentVolumeClaimSpec,
@@ -143,7 +133,6 @@ slim! {
 
     /// A DaemonSet.
     struct DaemonSet {
-        /// Metadata.
         metadata: Meta,
         /// What is wanted.
         spec: DaemonSetSpec,
@@ -161,7 +150,6 @@ slim! {
 
     /// What is wanted of a DaemonSet.
     struct DaemonSetSpec {
-        /// Template.
         template: PodTemplate,
         /// How an update of its pods goes: `RollingUpdate` (also when empty) or `OnDelete`.
         update_strategy: DeploymentStrategy,
@@ -169,7 +157,6 @@ slim! {
 
     /// A Job.
     struct Job {
-        /// Metadata.
         metadata: Meta,
         /// What is wanted.
         spec: JobSpec,
@@ -197,7 +184,6 @@ slim! {
         managed_by: Option<String>,
         /// A suspended Job creates nothing.
         suspend: bool,
-        /// Template.
         template: PodTemplate,
     }
 
@@ -221,7 +207,6 @@ slim! {
     struct OnExitCodes {
         /// `In` or `NotIn`.
         operator: SelectorOperator,
-        /// Codes.
         values: Vec<i64>,
     }
 
@@ -245,7 +230,6 @@ slim! {
 
     /// An autoscaler of a workload.
     struct HorizontalPodAutoscaler {
-        /// Metadata.
         metadata: Meta,
         /// What is wanted.
         spec: HorizontalPodAutoscalerSpec,
@@ -277,7 +261,6 @@ slim! {
 
     /// A resource that is measured.
     struct MetricSource {
-        /// Name.
         name: String,
     }
 
@@ -289,9 +272,7 @@ slim! {
 
     /// The workload that an autoscaler scales.
     struct ScaleTarget {
-        /// Kind.
         kind: String,
-        /// Name.
         name: String,
     }
 }

@@ -32,14 +32,12 @@ pub enum Obstacle {
     Unread {
         /// What could not be told.
         what: String,
-        /// What was not read.
         missing: NotRead,
     },
     /// Something that was read could refuse it.
     Undecided {
         /// What could not be told.
         what: String,
-        /// Why.
         why: String,
         /// What tells it, as words after `kubectl`; empty where there is no such command.
         told_by: Vec<String>,

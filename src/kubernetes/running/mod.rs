@@ -17,7 +17,6 @@ use super::scheduling::{Incoming, NodeSet, Placement};
 /// Nodes that the scheduler may give a pod, and on which it does not run, or not for long.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Obstacle {
-    /// The nodes.
     pub nodes: NodeSet,
     /// Whether it is certain that the pod is never Ready there; else it may be, or become so and
     /// end.

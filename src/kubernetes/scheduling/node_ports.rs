@@ -14,9 +14,7 @@ pub(crate) struct HostPort<'a> {
     pub container: &'a str,
     /// Address; `0.0.0.0` means all, but `::` is an address like any other.
     pub address: &'a str,
-    /// Protocol.
     pub protocol: &'a str,
-    /// Port.
     pub port: i64,
 }
 

@@ -17,11 +17,9 @@ use super::{node_ports, resources_fit, scores};
 /// A pod on a node, as the filters see it. Finished pods are none.
 #[derive(Clone, Copy, Debug)]
 pub struct Occupant<'a> {
-    /// Namespace.
     pub namespace: &'a str,
     /// Pod name; empty for a replacement that has none yet.
     pub name: &'a str,
-    /// Labels.
     pub labels: &'a StringMap,
     /// What it asks for.
     pub spec: &'a PodSpec,
@@ -45,9 +43,7 @@ impl<'a> Occupant<'a> {
 /// A pod to be placed: its owner's template, without a node.
 #[derive(Clone, Copy, Debug)]
 pub struct Incoming<'a> {
-    /// Namespace.
     pub namespace: &'a str,
-    /// Labels.
     pub labels: &'a StringMap,
     /// What it asks for.
     pub spec: &'a PodSpec,

@@ -261,9 +261,7 @@ impl<'a> Filter<'a> for PodVolumes<'a> {
 /// A claim's volume that is attached to one node at a time.
 #[derive(Clone, Copy, Debug)]
 pub struct SingleNode<'a> {
-    /// The volume.
     pub volume: &'a PersistentVolume,
-    /// Its driver.
     pub driver: &'a str,
     /// Whether it is certain that the driver attaches volumes to nodes (`attachRequired`).
     pub certain: bool,

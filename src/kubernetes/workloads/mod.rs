@@ -18,7 +18,6 @@ pub enum Owner<'a> {
     Bare,
     /// A ReplicaSet or ReplicationController, and the Deployment above it.
     ReplicaSet {
-        /// The set.
         set: &'a ReplicaSet,
         /// Its kind: `ReplicaSet` or `ReplicationController`.
         kind: &'static str,
@@ -55,9 +54,7 @@ pub enum When {
 pub struct WorkloadKey {
     /// Kind, such as `Deployment`.
     pub kind: String,
-    /// Namespace.
     pub namespace: String,
-    /// Name.
     pub name: String,
 }
 

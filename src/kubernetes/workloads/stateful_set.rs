@@ -48,7 +48,6 @@ pub fn rolls(set: &StatefulSet) -> bool {
 /// What the next pod of a name is made from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Made {
-    /// The template.
     ByTemplate,
     /// The one before it, which nobody reads: only a pod shows it.
     ByOlderTemplate,

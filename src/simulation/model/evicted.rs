@@ -17,9 +17,7 @@ use super::{DeletionBlocker, Gaps, PodTemplates, Removal};
 /// A pod on a drained node, or one elsewhere that replacements may preempt.
 #[derive(Clone, Debug)]
 pub struct Candidate<'a> {
-    /// The pod.
     pub pod: &'a Pod,
-    /// Its index.
     pub index: PodId,
     /// Which turn its node has; none at all where it may only be preempted.
     pub turn: usize,
@@ -33,7 +31,6 @@ pub struct Candidate<'a> {
     pub owner: Owner<'a>,
     /// What recreates it.
     pub controller: Option<ControllerId>,
-    /// Its workload.
     pub workload: Option<WorkloadId>,
     /// The budgets over it.
     pub budgets: Vec<BudgetId>,

@@ -51,7 +51,6 @@ const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
 /// What creates replacements: one ReplicaSet, StatefulSet, Job or other controller.
 #[derive(Clone, Debug)]
 pub struct Controller<'a> {
-    /// Its owner.
     pub owner: Owner<'a>,
     /// The workload that it belongs to.
     pub workload: WorkloadId,
@@ -135,7 +134,6 @@ pub struct Workload<'a> {
 /// A budget that selects a pod to be evicted.
 #[derive(Clone, Debug)]
 pub struct Budget<'a> {
-    /// The budget.
     pub budget: &'a PodDisruptionBudget,
     /// Whether it only stands in for one that was not read.
     pub unread: bool,
@@ -176,7 +174,6 @@ pub struct Backend<'a> {
     pub controllers: Vec<ControllerId>,
     /// Why it never works, whoever is ready.
     pub broken: Option<String>,
-    /// What was not read.
     pub unknown: Option<NotRead>,
 }
 
@@ -209,7 +206,6 @@ pub struct Hook<'a> {
 pub struct Alive {
     /// Running pods that no candidate is.
     pub others: usize,
-    /// Candidates.
     pub candidates: Vec<CandidateId>,
     /// The controllers whose replacements are some.
     pub controllers: Vec<ControllerId>,
@@ -220,18 +216,14 @@ pub struct Alive {
 /// A pod of a controller in play that was waiting for a node before the drain.
 #[derive(Clone, Debug)]
 pub struct Waiting<'a> {
-    /// The pod.
     pub pod: &'a Pod,
-    /// Its index.
     pub index: PodId,
-    /// Its controller.
     pub controller: ControllerId,
 }
 
 /// A quota over replacements.
 #[derive(Clone, Debug)]
 pub struct Rationed<'a> {
-    /// The quota.
     pub quota: Quota<'a>,
     /// The controllers whose replacements are charged.
     pub controllers: Vec<ControllerId>,
@@ -250,7 +242,6 @@ pub struct Model<'a> {
 
     /// What recreates them.
     pub controllers: List<ControllerId, Controller<'a>>,
-    /// Their workloads.
     pub workloads: List<WorkloadId, Workload<'a>>,
     /// Budgets over them.
     pub budgets: List<BudgetId, Budget<'a>>,
@@ -258,7 +249,6 @@ pub struct Model<'a> {
     pub quotas: Vec<Rationed<'a>>,
     /// What answers.
     pub backends: List<BackendId, Backend<'a>>,
-    /// Webhooks.
     pub hooks: List<WebhookId, Hook<'a>>,
     /// For each turn, the cordon of its node.
     pub cordons: Vec<ApiCall>,

@@ -101,9 +101,7 @@ pub enum Victim {
 /// A replacement, or a pod that was waiting for a node before.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Replacement {
-    /// Its controller.
     pub controller: ControllerId,
-    /// The candidate that it replaces.
     pub replaces: Option<CandidateId>,
     /// The pod that was waiting before.
     pub waiting: Option<WaitingId>,
@@ -167,11 +165,8 @@ pub struct State<'a> {
     pub turn: usize,
     /// Rounds done in this turn.
     pub round: u32,
-    /// The candidates.
     pub fates: List<CandidateId, PodFate>,
-    /// The replacements.
     pub replacements: List<ReplacementId, Replacement>,
-    /// The budgets.
     pub allowances: List<BudgetId, Allowance>,
     /// Lowest number of Ready pods of each workload.
     pub workload_lows: List<WorkloadId, Low>,

@@ -31,7 +31,6 @@ use super::source::Spot;
 /// Something wrong.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Fault {
-    /// Code.
     pub code: Code,
     /// How bad.
     pub severity: Severity,
@@ -41,7 +40,6 @@ pub struct Fault {
     pub path: String,
     /// What is wrong, in one sentence.
     pub message: String,
-    /// What renders.
     pub renders: String,
     /// What that does.
     pub consequence: String,
@@ -76,9 +74,7 @@ pub enum Nodes<'a> {
 /// The chart as the values set it.
 #[derive(Clone, Copy, Debug)]
 pub struct Chart<'a> {
-    /// The values.
     pub values: &'a Values,
-    /// The nodes.
     pub nodes: Nodes<'a>,
 }
 

@@ -9,13 +9,10 @@ use crate::cluster::snapshot::{Scope, Snapshot};
 /// An object as it is to be; `None` where it is to be deleted.
 #[derive(Clone, Debug)]
 pub struct Edit {
-    /// Its kind.
     pub kind: Kind,
     /// Its namespace; empty for none.
     pub namespace: String,
-    /// Its name.
     pub name: String,
-    /// The object.
     pub object: Option<Value>,
 }
 
