@@ -5,6 +5,8 @@ pub mod completion;
 pub mod help;
 pub mod preferences;
 
+use std::process::ExitCode;
+
 use clap::{Parser, Subcommand};
 
 use crate::cluster::connect::flags::ConnectionFlags;
@@ -76,5 +78,27 @@ impl Cli {
             Command::Version(args) => version::run(args, connection).await,
         };
         answer.map_err(|failure| failure.repeating(&Kubectl::new(connection.repeat())))
+    }
+}
+
+/// The whole program. It is in the library, or each command's future would be compiled twice.
+pub fn main() -> ExitCode {
+    if let Some(code) = complete::answer() {
+        return code;
+    }
+    let cli = preferences::command_line();
+    let runtime = match tokio::runtime::Builder::new_current_thread().enable_all().build() {
+        Ok(runtime) => runtime,
+        Err(error) => {
+            crate::tell!("error: cannot start: {error}");
+            return ExitCode::from(3);
+        }
+    };
+    match runtime.block_on(cli.run()) {
+        Ok(code) => ExitCode::from(code),
+        Err(failure) => {
+            crate::tell!("{}", failure.text());
+            ExitCode::from(failure.exit)
+        }
     }
 }
