@@ -406,6 +406,9 @@ pub struct DrainPreflight {
     pub leaders: Vec<LeaderRow>,
     /// Workloads that lose Ready pods: first those that have none left.
     pub losses: Vec<WorkloadLoss>,
+    /// Pods on other nodes that are preempted, and that nothing recreates.
+    #[serde(skip)]
+    pub preempted: Vec<Downtime>,
     /// Models that GPUStack serves from the drained nodes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub models: Vec<ServedModel>,

@@ -95,6 +95,12 @@ impl Downtime {
         }
     }
 
+    /// A pod that nothing recreates, or perhaps nothing.
+    pub fn of_pod((namespace, name): (&str, &str), fate: Fate) -> Self {
+        let (what, name) = (format!("pod {name} ({namespace})"), format!("pod {name}"));
+        Self { length: Length::ForGood, what, name, fate, until: String::new() }
+    }
+
     /// Pods that kubectl leaves Terminating.
     pub fn left_terminating(what: String, pods: usize) -> Self {
         let fate = if pods == 1 { Fate::StaysTerminating } else { Fate::StayTerminating };

@@ -110,9 +110,12 @@ pub fn play<'a>(
 pub fn at_rest<'a>(before: &Before<'a>, pod_templates: &'a PodTemplates, draw: usize) -> Trace<'a> {
     let model = Model::new(before, pod_templates, &[], &DrainFlags::default(), Assume::default());
     let start = State::new(&model, true, TerminationGrace::No);
-    let end = Plays::new(&model).settled(start, draw);
+    let plays = Plays::new(&model);
+    let end = plays.settled(start, draw);
+    let victims = plays.victims.take();
+    drop(plays);
     let final_states = vec![FinalState::new(&model, end)];
-    Trace { model, final_states, gaps: BTreeSet::new(), victims: BTreeSet::new() }
+    Trace { model, final_states, gaps: BTreeSet::new(), victims }
 }
 
 /// More pods than this that may be preempted are not played.

@@ -4,6 +4,7 @@ use crate::cluster::objects::{Job, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::admission::{self, Operation, Request};
 use crate::kubernetes::called::{self, Answering, Called, CalledKind};
+use crate::kubernetes::creation::{self, Obstacle};
 use crate::kubernetes::workloads::job::TRACKING_FINALIZER;
 
 /// A change of a Job.
@@ -28,9 +29,14 @@ pub fn job_update(snapshot: &Snapshot, job: &Job) -> Result<(), String> {
 /// One more pod like this one.
 ///
 /// # Errors
-/// Which webhook rejects it.
+/// What rejects it.
 pub fn another_pod(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
     let meta = &pod.metadata;
+    for obstacle in creation::obstacles(snapshot, &meta.namespace, &meta.labels, &pod.spec) {
+        if let Obstacle::Refused(why) = obstacle {
+            return Err(rejection(&why));
+        }
+    }
     admitted(snapshot, &Request::pod(Operation::Create, "", &meta.namespace, &meta.labels))
 }
 
@@ -40,6 +46,9 @@ pub fn another_pod(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
 /// Which webhook rejects it, or which finalizer may stay.
 pub fn end(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
     let meta = &pod.metadata;
+    if !snapshot.node_answers(pod) {
+        return Err("the kubelet of its node cannot stop its pods".to_owned());
+    }
     if meta.finalizers.is_empty() {
         return Ok(());
     }
@@ -47,6 +56,10 @@ pub fn end(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
         return Err(format!("its pods may stay Terminating: they have the finalizer {other}"));
     }
     admitted(snapshot, &Request::pod(Operation::Update, "", &meta.namespace, &meta.labels))
+}
+
+pub fn rejection(why: &str) -> String {
+    format!("the API server rejects its new pods ({why})")
 }
 
 fn admitted(snapshot: &Snapshot, request: &Request<'_>) -> Result<(), String> {
@@ -69,9 +82,6 @@ fn admitted(snapshot: &Snapshot, request: &Request<'_>) -> Result<(), String> {
         })
     });
     without_endpoint.map_or(Ok(()), |of| {
-        Err(format!(
-            "webhook {} has to admit what becomes of its pods, and has no ready endpoint",
-            of.webhook.name
-        ))
+        Err(format!("webhook {} has to admit its pods, and has no ready endpoint", of.webhook.name))
     })
 }

@@ -189,7 +189,8 @@ pub fn settled<'a>(
     let effort = Effort { followed: true, quick: true };
     let templates = PodTemplates::new(snapshot, &[], &models).before(&[], effort);
     let trace = trace::at_rest(&before, &templates, draw);
-    let preempts = !trace.final_states[0].preempted.is_empty();
+    // Most victims take no part in the model, and are only named.
+    let preempts = !trace.final_states[0].preempted.is_empty() || !trace.victims.is_empty();
     let changes = successor::at_rest(&trace);
     drop(trace);
     (changes.make(before, arena), preempts)

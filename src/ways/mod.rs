@@ -154,7 +154,7 @@ fn search_ways(
             document.no_way_out = vec!["more replicas leave other pods Pending".to_owned()];
         }
         let mut down = judged.problems.downtime.iter();
-        let breaks = now.open > 0 && down.any(Downtime::breaks_the_cluster);
+        let breaks = down.any(Downtime::breaks_the_cluster);
         if judged.problems.open == 0 && !changes.is_empty() && !crowds && !breaks {
             let way = way(&search, found, &changes, &judged);
             chosen.extend(changes.iter().cloned());

@@ -123,6 +123,7 @@ pub fn of(document: &DrainPreflight, snapshot: &Snapshot, request: &Request) -> 
         }
     }
     problems.downtime.extend(left_terminating(&left));
+    problems.downtime.extend(document.preempted.iter().cloned());
     let deployments = returning(document).filter(|object| object.kind == "Deployment");
     for ObjectRef { kind, namespace, name } in deployments.cloned() {
         problems.returning.push(name.clone());
@@ -198,19 +199,11 @@ fn lost(row: &EvictionRow, snapshot: &Snapshot) -> Option<Downtime> {
     }
     let recreation = operators::of_pod(snapshot, pod).map(|info| info.recreation());
     match recreation {
-        None | Some(Recreation::Never) => Some(of_one_pod(row, Fate::Lost)),
-        Some(Recreation::Perhaps | Recreation::Unknown) => Some(of_one_pod(row, Fate::MayBeLost)),
+        None | Some(Recreation::Never) => Some(Downtime::of_pod(pod.key(), Fate::Lost)),
+        Some(Recreation::Perhaps | Recreation::Unknown) => {
+            Some(Downtime::of_pod(pod.key(), Fate::MayBeLost))
+        }
         Some(_) => None,
-    }
-}
-
-fn of_one_pod(row: &EvictionRow, fate: Fate) -> Downtime {
-    Downtime {
-        length: Length::ForGood,
-        what: format!("pod {} ({})", row.pod, row.namespace),
-        name: row.pod.clone(),
-        fate,
-        until: String::new(),
     }
 }
 

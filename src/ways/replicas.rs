@@ -1,11 +1,13 @@
 //! More replicas of a workload: whether it can run them, and the pods that its controller makes.
 
+use crate::cluster::answers::Replacement;
 use crate::cluster::objects::{Pod, PodStatus, PodTemplate, RELEASE, StatefulSet};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::creation::quota::{self, Charge, Quota};
-use crate::kubernetes::workloads::{WorkloadKey, stateful_set};
+use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
 use crate::operators;
 use crate::simulation::before::{Before, Made};
+use crate::simulation::model::next_spec;
 
 use super::admitted;
 
@@ -60,8 +62,19 @@ pub fn scale(
         return Err("it creates pods in order, and one of them is not Ready".to_owned());
     }
     set_by_another(snapshot, key, stateful_set.as_ref())?;
-    within_quotas(snapshot, key, model, more)?;
-    admitted::another_pod(snapshot, model)?;
+    if workloads::owner(snapshot, model).terminating() {
+        return Err("it is being deleted".to_owned());
+    }
+    for member in &newest.pods {
+        if let Some(Replacement::Denied(denied)) =
+            snapshot.answers.replacement(before.pod(member.index))
+        {
+            return Err(admitted::rejection(&denied.message));
+        }
+    }
+    let next = another(snapshot, model, String::new());
+    within_quotas(snapshot, key, &next, more)?;
+    admitted::another_pod(snapshot, &next)?;
     raise(snapshot, key, newest, desired + more)?;
     let named = |number: i64| match &stateful_set {
         Some(set) => {
@@ -69,7 +82,7 @@ pub fn scale(
         }
         None => format!("{}-more-{desired}-{number}", newest.controller),
     };
-    Ok((0..more).map(|number| another(model, named(number))).collect())
+    Ok((0..more).map(|number| another(snapshot, model, named(number))).collect())
 }
 
 /// Another replica does not stand in for one that keeps data of its own, and pods that share a disk
@@ -161,11 +174,11 @@ fn raise(
     Ok(())
 }
 
-/// One more pod like this one, without a node.
-pub fn another(model: &Pod, name: String) -> Pod {
+/// One more pod of the same controller, without a node. Admission may have changed since the first.
+pub fn another(snapshot: &Snapshot, model: &Pod, name: String) -> Pod {
     let mut pod = model.clone();
     pod.metadata.name = name;
-    pod.spec = Pod::asks((*model.spec).clone(), "");
+    pod.spec = Pod::asks(next_spec(snapshot, model), "");
     pod.node_name = String::new().into();
     pod.status = PodStatus::default();
     pod.status.phase = "Pending".to_owned().into();

@@ -3,7 +3,7 @@
 //! down that was not named, and every spec is as it was.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
@@ -23,26 +23,38 @@ pub const ADVICE: &str = "CONTROL_PLANE_ADVICE";
 /// Seeds of states whose drain hangs, fails, is refused or takes something down.
 const SEEDS: &str = "1,4,6,14";
 
+/// Designed states in which one more replica looks like a way out, and is none.
+const STATES: [&str; 2] = ["creation-limit-range", "creation-runtime-class"];
+
 /// How long a command may take.
 const PATIENCE: Duration = Duration::from_secs(180);
 
-/// The states of `ADVICE=1..200`, else of some seeds and of the folder `advice`.
+/// The random states of `ADVICE=1..200`, or those of a folder; else some of both.
 pub fn trials() -> Vec<Trial> {
-    let stated = std::env::var("ADVICE");
-    let seeds = random::listed(stated.as_deref().unwrap_or(SEEDS)).into_iter();
-    let mut trials: Vec<Trial> = seeds
-        .map(|seed| Trial::test(format!("advice-{seed}"), move || follow(&random::write(seed))))
-        .collect();
-    if stated.is_err() {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/control_plane/advice");
-        let files =
-            std::fs::read_dir(folder).expect("the folder").map(|file| file.expect("a file"));
-        trials.extend(files.map(|file| {
-            let name = file.file_name().to_string_lossy().replace(".yaml", "");
-            Trial::test(format!("advice-{name}"), move || follow(&file.path()))
-        }));
+    let here = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/control_plane");
+    match std::env::var("ADVICE") {
+        Ok(folder) if Path::new(&folder).is_dir() => of_folder(Path::new(&folder)).collect(),
+        Ok(seeds) => of_seeds(&seeds).collect(),
+        Err(_) => {
+            let states = STATES.map(|name| of_file(here.join(format!("states/{name}.yaml"))));
+            of_seeds(SEEDS).chain(of_folder(&here.join("advice"))).chain(states).collect()
+        }
     }
-    trials
+}
+
+fn of_seeds(seeds: &str) -> impl Iterator<Item = Trial> {
+    let trial = |seed| Trial::test(format!("advice-{seed}"), move || follow(&random::write(seed)));
+    random::listed(seeds).into_iter().map(trial)
+}
+
+fn of_folder(folder: &Path) -> impl Iterator<Item = Trial> {
+    let files = std::fs::read_dir(folder).expect("the folder");
+    files.map(|file| of_file(file.expect("a file").path()))
+}
+
+fn of_file(file: PathBuf) -> Trial {
+    let name = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
+    Trial::test(format!("advice-{name}"), move || follow(&file))
 }
 
 fn follow(file: &Path) -> Result<(), Failed> {
@@ -176,7 +188,8 @@ impl Followed<'_> {
 
     fn binary(&self, command: &str, more: &[&str]) -> std::process::Output {
         let path = std::env::var("PATH").unwrap_or_default();
-        Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
+        let built = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
+        Command::new(std::env::var_os("PREFLIGHT").unwrap_or(built.into()))
             .arg(command)
             .args(self.drain.nodes.iter().chain(&self.drain.flags))
             .args(more)

@@ -163,6 +163,7 @@ fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPrefligh
         unserved: Vec::new(),
         leaders: Vec::new(),
         losses: Vec::new(),
+        preempted: Vec::new(),
         models: Vec::new(),
         moving: Vec::new(),
         node_loads: Vec::new(),

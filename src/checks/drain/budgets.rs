@@ -26,8 +26,10 @@ fn at_best(context: &Context<'_>, index: BudgetId) -> Option<Status> {
     let budget = &context.trace.model.budgets[index];
     let mut pods: Vec<Counted<'_>> =
         budget.others.iter().map(|pod| Counted { healthy: true, ..pod.clone() }).collect();
-    for candidate in &budget.candidates {
-        let pod = context.trace.model.candidates[*candidate].pod;
+    let model = &context.trace.model;
+    let waiting = model.waiting.iter().map(|waiting| waiting.pod);
+    let waiting = waiting.filter(|pod| eviction::selects(budget.budget, pod));
+    for pod in budget.candidates.iter().map(|id| model.candidates[*id].pod).chain(waiting) {
         pods.push(Counted {
             namespace: &pod.metadata.namespace,
             name: &pod.metadata.name,

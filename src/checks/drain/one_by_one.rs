@@ -213,6 +213,7 @@ fn appended(mut before: DrainPreflight, turn: DrainPreflight) -> DrainPreflight 
     );
     before.leaders.extend(turn.leaders);
     WorkloadLoss::add(&mut before.losses, turn.losses);
+    before.preempted.extend(turn.preempted);
     before.models.extend(turn.models);
     if before.moving.is_empty() {
         before.moving = turn.moving;

@@ -7,6 +7,7 @@ use crate::findings::codes::Code;
 use crate::findings::finding::{Remedy, Severity};
 use crate::kubernetes::preemption::priority;
 use crate::kubernetes::workloads::Owner;
+use crate::report::downtime::{Downtime, Fate};
 use crate::simulation::ids::{ControllerId, WorkloadId};
 use crate::simulation::model::Workload;
 use crate::simulation::state::{Preempted, Progress, State};
@@ -187,4 +188,14 @@ fn fate(trace: &Trace<'_>, index: WorkloadId, victim: Preempted) -> String {
         "creates another one on another node"
     };
     format!("{name} is deleted, and {key} {fate}")
+}
+
+/// The pods without a controller that replacements preempt.
+pub(super) fn lost(trace: &Trace<'_>) -> Vec<Downtime> {
+    let bare = trace.model.candidates.with_ids().filter(|(id, candidate)| {
+        candidate.victim
+            && candidate.controller.is_none()
+            && trace.final_states.iter().any(|end| !end.fates[*id].stands())
+    });
+    bare.map(|(_, candidate)| Downtime::of_pod(candidate.pod.key(), Fate::Lost)).collect()
 }

@@ -105,6 +105,7 @@ pub fn judge(
             findings: judged.findings,
             evictions: merged_rows(traces.iter().map(|trace| rows(trace, !wanted.brief)).collect()),
             losses: judged.losses,
+            preempted: super::preemption::lost(context.trace),
             node_loads: losses::node_loads(context.trace),
             reboot: models::rebooted(&context, reboot),
             moving: models::moving(&context, &served),

@@ -12,7 +12,7 @@ pub(super) use budgets::counted;
 pub use deletion_blockers::DeletionBlocker;
 pub use evicted::{Candidate, Evicted};
 pub use owners::POD;
-pub use pod_templates::{Effort, PodTemplates};
+pub use pod_templates::{Effort, PodTemplates, next_spec};
 pub use refusals::{Removal, Start};
 
 use std::collections::BTreeSet;

@@ -187,3 +187,12 @@ fn shown<'a>(snapshot: &'a Snapshot, owner: &Owner<'_>, pod: &'a Pod) -> (&'a Po
         _ => (pod, origin(pod)),
     }
 }
+
+/// The spec of one more pod of a pod's controller, as the API server would store it now.
+pub fn next_spec(snapshot: &Snapshot, pod: &Pod) -> PodSpec {
+    let owner = workloads::owner(snapshot, pod);
+    match owner.template() {
+        Some(template) => as_admitted(snapshot, pod, &template.spec, shown(snapshot, &owner, pod)),
+        None => (*pod.spec).clone(),
+    }
+}

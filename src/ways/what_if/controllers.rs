@@ -188,7 +188,7 @@ fn run_as_many_as_desired(
     let made: Vec<Pod> = free
         .take(missing)
         .map(|name| match &model {
-            Some(model) => replicas::another(model, name),
+            Some(model) => replicas::another(new, model, name),
             None => first(new, key, &template, &owner, name),
         })
         .map(|pod| with_own_claims(new, key, pod))
