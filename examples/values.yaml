@@ -53,7 +53,8 @@ node-feature-discovery:
 
 csi-driver-nfs:
   controller:
-    # A standby. Both bind the same port, so they need a node each, and an upgrade a third one.
+    # A second replica. Both bind the same port, so they need a node each, and an upgrade a third
+    # one.
     replicas: 2
     strategyType: RollingUpdate
     # Never leave this out with two replicas.

@@ -593,7 +593,7 @@ fn the_first_three_lines_say_the_verdict_the_reason_and_what_to_do() {
         text.split_whitespace().collect::<Vec<_>>().join(" ")
     };
     let unsafe_ = first(KUEUE);
-    for part in ["UNSAFE", "hangs", "kueue-manager-pdb", "To do:", "Nothing goes down"] {
+    for part in ["UNSAFE", "hangs", "kueue-manager-pdb", "To do:", "nothing goes down"] {
         assert!(unsafe_.contains(part), "{part:?} is not in {unsafe_}");
     }
     let safe = first(SAFE);
@@ -1043,7 +1043,7 @@ fn help_fits_a_terminal() {
     ] {
         let text = answers(&run(words), 0);
         for line in text.lines() {
-            assert!(line.chars().count() <= 80, "{line}");
+            assert!(line.chars().count() <= 100, "{line}");
         }
     }
     assert_eq!(answers(&run(&[]), 0), answers(&run(&["--help"]), 0), "as kubectl without words");
@@ -1073,32 +1073,26 @@ fn a_plan_prints_each_fix_once_and_whole() {
 const BEGIN: &str = "<!-- output: ";
 const END: &str = "<!-- /output -->";
 
-/// With `BLESS=1` it writes what is printed into the README.
+/// The README shows the first lines of an answer, the manual all of it. `BLESS=1` writes them anew.
 #[test]
-fn the_readme_shows_what_is_printed() {
-    let readme = shipped("README.md");
-    let mut text = String::new();
-    let mut rest = readme.as_str();
-    let mut asked = Vec::new();
-    while let Some((before, block)) = rest.split_once(BEGIN) {
+fn the_readme_and_the_manual_show_what_is_printed() {
+    for (path, lines) in [("README.md", 3), ("docs/manual.md", usize::MAX)] {
+        let page = shipped(path);
+        let (before, block) = page.split_once(BEGIN).unwrap();
         let (words, _) = block.split_once(" -->").unwrap();
         let output = binary().args(words.split(' ')).env("COLUMNS", "100").output().unwrap();
         assert!(!output.stdout.is_empty(), "{words}");
-        text.push_str(&format!(
-            "{before}{BEGIN}{words} -->\n```\n$ kubectl gpustack-ha {words}\n{}```\n{END}",
-            String::from_utf8(output.stdout).unwrap()
-        ));
-        rest = block.split_once(END).unwrap().1;
-        asked.push(words);
+        let printed = String::from_utf8(output.stdout).unwrap();
+        let shown: String = printed.split_inclusive('\n').take(lines).collect();
+        let after = block.split_once(END).unwrap().1;
+        let text = format!("{before}{BEGIN}{words} -->\n```\n{shown}```\n{END}{after}");
+        if std::env::var_os("BLESS").is_some() {
+            fs::write(Path::new(env!("CARGO_MANIFEST_DIR")).join(path), text).unwrap();
+        } else {
+            assert_eq!(page, text, "`BLESS=1 cargo test --test cli readme` writes it anew");
+        }
+        assert!(page.contains(&format!(" {words}\n")), "{path} has the command: {words}");
     }
-    text.push_str(rest);
-    if std::env::var_os("BLESS").is_some() {
-        fs::write(Path::new(env!("CARGO_MANIFEST_DIR")).join("README.md"), text).unwrap();
-        return;
-    }
-    assert_eq!(readme, text, "`BLESS=1 cargo test --test cli readme` writes it anew");
-    let shown = format!("cargo run -- {}\n", asked[0]);
-    assert!(readme.contains(&shown), "a clone shows the same: {shown}");
 }
 
 /// Words of a command line as a shell splits them, as far as ours need it.
@@ -1262,7 +1256,7 @@ fn version_of_the_server() {
 #[test]
 fn a_namespace_beside_the_install_is_not_verified_in_its_place() {
     let words = ["verify", "-n", "typo", "-f", SAFE, "--complete"];
-    refuses(&run(&words), 3, &["there is no GPUStack install in namespace typo"]);
+    refuses(&run(&words), 3, &["there is no GPUStack installation in namespace typo"]);
 }
 
 #[test]

@@ -17,15 +17,18 @@ const EXAMPLES: &[(&str, &str, &str)] = &[
     ("daemonset-pods", "drain-preflight", "report-surge-port-daemonset"),
     ("drain-refused", "drain-preflight", "bare-pod-budget"),
     ("finalizer-holds-pod", "drain-preflight", "finalizers-kueue-never-ready"),
+    ("gpu-capacity-short", "gpu", "gpu-tenants-no-room"),
     ("host-port-collision", "drain-preflight", "host-port-daemonset"),
     ("hpa-budget", "pdb", "report-one-replica-budget"),
     ("job-interrupted", "drain-preflight", "job-backoff-zero"),
     ("leader-election-disabled", "placement", "two-replicas"),
     ("leader-moves", "drain-preflight", "ha-four-nodes"),
     ("leader-without-standby", "drain-preflight", "default-daemonsets-only"),
+    ("lease-missing", "leases", "namespace-override"),
     ("local-data", "drain-preflight", "volume-host-path"),
     ("node-already-cordoned", "drain-preflight", "ha-disable-eviction"),
     ("node-not-responding", "drain-preflight", "delete-at-once"),
+    ("node-forgotten", "stuck", "ha-disable-eviction"),
     ("not-assessed", "drain-preflight", "creation-policy"),
     ("orphaned-daemonset-pod", "drain-preflight", "report-daemonset-gone"),
     ("pdb-blocks-drain", "drain-preflight", "budget-selector-empty"),
@@ -125,7 +128,11 @@ fn example(finding: &Value) -> String {
     }
     // A whole constraint is for the answer alone.
     if (1..60).contains(&text("/remedy/valuesKey").len()) {
-        shown.push_str(&format!("{:14}set {} in your values\n", "", text("/remedy/valuesKey")));
+        shown.push_str(&format!(
+            "{:14}set {} in your Helm values\n",
+            "",
+            text("/remedy/valuesKey")
+        ));
     }
     if !text("/remedy/command").is_empty() {
         let mut command = format!("{:14}{}\n", "", text("/remedy/command"));

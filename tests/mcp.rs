@@ -77,7 +77,7 @@ fn may_i_drain_cp_1() {
     assert!(!failed && text.split_whitespace().count() < 300, "{text}");
     for part in [
         "UNSAFE: Draining cp-1 hangs",
-        "Nothing goes down",
+        "nothing goes down",
         "\nkubectl scale deployment/kueue-controller-manager -n gpustack-system --replicas=3\n",
         "\nkubectl uncordon cp-1\n",
     ] {

@@ -68,7 +68,7 @@ fn a_budget_that_became_too_tight_is_news() {
         let since = ["--since", before, "--fail-on", "new"];
         let text = ask(&EACH, TIGHT, &since);
         assert_eq!(text.status.code(), Some(1));
-        let first = "UNSAFE   cp-1, cp-2 no longer drain: PDB kueue-manager-pdb";
+        let first = "UNSAFE   cp-1 and cp-2 no longer drain: PDB kueue-manager-pdb";
         assert!(out(&text).starts_with(first), "{}", out(&text));
         let json = ask(&EACH, TIGHT, &[&since[..], &["-o", "json"]].concat());
         let changes = changes(&json, "drain-preflights");
@@ -93,7 +93,7 @@ fn what_was_there_yesterday_does_not_fail_today() {
     let good = ask(&EACH, GOOD, &["--since", &yesterday]);
     assert_eq!(good.status.code(), Some(0));
     let text = out(&good).split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(text.contains("cp-1, cp-2 drain again"), "{text}");
+    assert!(text.contains("cp-1 and cp-2 drain again"), "{text}");
 }
 
 #[test]

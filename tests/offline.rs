@@ -19,12 +19,16 @@ mod schema;
 #[allow(dead_code, reason = "the control plane uses the rest")]
 #[path = "control_plane/state.rs"]
 mod state;
+#[path = "support/style.rs"]
+mod style;
+#[path = "offline/wording.rs"]
+mod wording;
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Command, Output, Stdio};
 
 use gpustack_ha::cluster::kinds::Kind;
 use libtest_mimic::{Arguments, Failed, Trial};
@@ -42,6 +46,8 @@ fn main() {
         let recording = Recording::read(&file);
         let name = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
         let (kinds, pairs, each) = (recording.clone(), recording.clone(), recording.clone());
+        let read = recording.clone();
+        trials.push(Trial::test(format!("wording/{name}"), move || reads_well(&read)));
         trials.push(Trial::test(format!("recorded/{name}"), move || agrees(&recording)));
         if index % every == 0 {
             trials.push(Trial::test(format!("each/{name}"), move || {
@@ -106,23 +112,34 @@ const COMMANDS: &[&str] = &[
     "stuck",
 ];
 
-/// Asks about a list of objects: `drain-preflight`, unless the arguments begin with another
-/// command. Every document is valid by its schema.
-fn ask(arguments: &[String], objects: &[Value]) -> Result<Answer, Failed> {
-    let (command, arguments) = match arguments {
+fn command(arguments: &[String]) -> (&str, &[String]) {
+    match arguments {
         [first, rest @ ..] if COMMANDS.contains(&first.as_str()) => (first.as_str(), rest),
         _ => ("drain-preflight", arguments),
-    };
+    }
+}
+
+fn run(arguments: &[String], objects: &[Value], format: &str) -> Result<Output, Failed> {
+    let (command, arguments) = command(arguments);
     let mut child = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
-        .args([command, "-o", "json", "-f", "-"])
+        .args([command, "-o", format, "-f", "-"])
         .args(arguments)
+        .env("COLUMNS", "100")
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
         .spawn()?;
     let list = json!({"apiVersion": "v1", "kind": "List", "items": objects});
     child.stdin.take().expect("a pipe").write_all(list.to_string().as_bytes())?;
-    let output = child.wait_with_output()?;
+    Ok(child.wait_with_output()?)
+}
+
+/// Asks about a list of objects: `drain-preflight`, unless the arguments begin with another
+/// command. Every document is valid by its schema.
+fn ask(arguments: &[String], objects: &[Value]) -> Result<Answer, Failed> {
+    let output = run(arguments, objects, "json")?;
+    let (command, arguments) = command(arguments);
+
     let errors = String::from_utf8_lossy(&output.stderr).into_owned();
     let exit = output.status.code().ok_or_else(|| format!("no exit code: {errors}"))?;
     let document = match output.stdout.is_empty() {
@@ -235,6 +252,20 @@ fn agrees(recording: &Recording) -> Result<(), Failed> {
     problems.extend(compare::compare(document, &reality));
     if answer.exit != exit_of(&expect.verdict) {
         problems.push(format!("exit {} with {}", answer.exit, expect.verdict));
+    }
+    finish(problems)
+}
+
+/// The words of each command about a recording agree with its document.
+fn reads_well(recording: &Recording) -> Result<(), Failed> {
+    let others = ["--each", "drain-plan", "verify", "placement -A", "pdb -A", "leases -A"];
+    let others = others.map(|words| words.split(' ').map(str::to_owned).collect());
+    let mut problems = Vec::new();
+    for mut arguments in std::iter::once(recording.arguments()).chain(others) {
+        arguments.push("--complete".to_owned());
+        let document = ask(&arguments, &recording.objects)?.document.ok_or("no document")?;
+        let found = wording::problems(&arguments, &recording.objects, &document)?;
+        problems.extend(found.iter().map(|problem| format!("{}: {problem}", arguments[0])));
     }
     finish(problems)
 }

@@ -150,8 +150,8 @@ fn drainers() -> String {
         let (then, new) = (end(drainer), new_node(drainer));
         let old = match drainer.old_node {
             OldNode::Gone => "deleted",
-            OldNode::Wiped => "comes back with an empty disk",
-            OldNode::Returns => "comes back as it was",
+            OldNode::Wiped => "returns with an empty disk",
+            OldNode::Returns => "returns as it was",
         };
         let pods = pods(drainer);
         let names = names.join(", ");
@@ -223,11 +223,14 @@ fn arguments(text: &mut String, command: &Command, global: bool) {
         for arg in
             command.get_arguments().filter(shown).filter(|arg| arg.get_help_heading() == heading)
         {
-            let mut help =
+            let long =
                 arg.get_long_help().or(arg.get_help()).map(ToString::to_string).unwrap_or_default();
+            // A row has room for the names of the values alone.
+            let (help, listed) = long.split_once("\n\n- ").unwrap_or((&long, ""));
+            let mut help = help.replace("\n\n", ". ").trim_end_matches('.').to_owned();
             let values: Vec<String> =
                 arg.get_possible_values().iter().map(|value| value.get_name().to_owned()).collect();
-            if !values.is_empty() && !arg.is_hide_possible_values_set() {
+            if !listed.is_empty() || !values.is_empty() && !arg.is_hide_possible_values_set() {
                 write!(help, " ({})", values.join(", ")).unwrap();
             }
             let defaults = arg.get_default_values();

@@ -196,7 +196,7 @@ fn a_timeout_that_may_be_over_before_the_last_round() {
 fn a_fix_names_the_values_file_only_for_the_install() {
     let mut objects = deployment("web", &["n1"], &plain());
     objects.push(budget("web", 0));
-    assert!(!drain(objects, &[]).to_string().contains("in your values"));
+    assert!(!drain(objects, &[]).to_string().contains("in your Helm values"));
 }
 
 #[test]

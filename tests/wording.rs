@@ -1,42 +1,60 @@
-//! What people read of the recorded clusters: the words of Kubernetes, and each command once.
+//! The words of the help and the docs, and the advice of `verify`. Those of answers are held in
+//! `offline/wording.rs`.
 
 #![allow(clippy::unwrap_used)]
+
+#[path = "support/style.rs"]
+mod style;
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::process::Command;
 
-/// Words that only this project used.
-const OURS: [&str; 16] = [
-    "disruption budget",
-    "for ever",
-    " mend",
-    "meanwhile",
-    "beside",
-    "nobody",
-    "somebody",
-    "made again",
-    "no room",
-    "hard spread",
-    "standby",
-    "foretold",
-    "at once",
-    "stands still",
-    "comes back",
-    "lets one go",
-];
+fn help(words: &[&str]) -> String {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+    String::from_utf8(
+        command.args(words).arg("--help").env("COLUMNS", "100").output().unwrap().stdout,
+    )
+    .unwrap()
+}
 
-/// Lines that fit on one screen.
-const SCREEN: usize = 40;
+#[test]
+fn each_help_starts_with_two_examples_and_fits_on_one_screen() {
+    let root = gpustack_ha::cli::help::command();
+    let mut all = vec![Vec::new()];
+    for command in root.get_subcommands() {
+        all.push(vec![command.get_name()]);
+        all.extend(
+            command.get_subcommands().map(|below| vec![command.get_name(), below.get_name()]),
+        );
+    }
+    for words in all {
+        let text = help(&words);
+        let lines: Vec<&str> = text.lines().collect();
+        assert!(lines.len() <= 40, "{text}");
+        assert_eq!((lines[2], lines[5]), ("Examples:", ""), "{text}");
+        let is_flag = |line: &str| line.starts_with("  ") && line.trim().starts_with('-');
+        let wrapped =
+            lines.windows(2).find(|two| is_flag(two[0]) && !is_flag(two[1]) && !two[1].is_empty());
+        assert_eq!(wrapped, None, "{text}");
+    }
+}
 
-fn asked(words: &[&str], file: &str, columns: usize) -> String {
-    let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
-        .args(words)
-        .args(["-f", file, "--complete"])
-        .env("COLUMNS", columns.to_string())
-        .output()
-        .unwrap();
-    String::from_utf8_lossy(&output.stdout).into_owned()
+#[test]
+fn docs_and_explanations_use_the_words_of_kubernetes() {
+    let folders = ["docs", "src/findings/explain"].map(|folder| fs::read_dir(folder).unwrap());
+    let files =
+        folders.into_iter().flatten().map(|file| file.unwrap().path()).chain(["README.md".into()]);
+    let mut wrong = Vec::new();
+    for file in files.filter(|file| file.extension().is_some_and(|ending| ending == "md")) {
+        // What is quoted within a line is the name of a test or a field.
+        let text = fs::read_to_string(&file).unwrap();
+        let words = style::avoided(
+            &Vec::from_iter(text.lines().flat_map(|line| line.split('`').step_by(2))).join(" "),
+        );
+        wrong.extend(words.iter().map(|word| format!("{}: {word}", file.display())));
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 /// Every so many of the recorded clusters.
@@ -46,48 +64,6 @@ fn recorded(step: usize) -> impl Iterator<Item = String> {
     let mut files: Vec<_> = files.filter(|file| file.extension().unwrap() == "yaml").collect();
     files.sort();
     files.into_iter().step_by(step).map(|file| file.to_str().unwrap().to_owned())
-}
-
-/// Lines of an answer that are no commands to paste.
-fn to_read(text: &str) -> usize {
-    let mut goes_on = false;
-    let is_read = |line: &&str| {
-        let command = goes_on || line.trim().starts_with("kubectl ");
-        goes_on = command && line.ends_with('\\');
-        !command
-    };
-    text.lines().filter(is_read).count()
-}
-
-#[test]
-fn any_drain_fits_on_one_screen() {
-    let mut long = Vec::new();
-    for file in recorded(1) {
-        let lines = to_read(&asked(&["drain-preflight", "n1"], &file, 100));
-        if lines > SCREEN {
-            long.push(format!("{file}: {lines}"));
-        }
-    }
-    assert!(long.is_empty(), "{}", long.join("\n"));
-}
-
-#[test]
-fn answers_use_the_fields_words_and_say_each_command_once() {
-    let mut wrong = Vec::new();
-    for file in &recorded(4).collect::<Vec<_>>() {
-        for question in [&["drain-preflight", "--each"][..], &["drain-preflight", "n1"]] {
-            let text = asked(question, file, 400);
-            // The name of a code that was released.
-            let lower = text.to_lowercase().replace("leader-without-standby", "");
-            let found = OURS.iter().filter(|word| lower.contains(**word));
-            wrong.extend(found.map(|word| format!("{file} {question:?}: {word}")));
-            let commands = text.lines().map(str::trim).filter(|line| line.starts_with("kubectl "));
-            let mut seen = BTreeSet::new();
-            let twice = commands.filter(|command| !seen.insert(*command));
-            wrong.extend(twice.map(|command| format!("{file} {question:?}: twice: {command}")));
-        }
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 /// The changes that `verify` advises, beside those that belong into Helm values.

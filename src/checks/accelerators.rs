@@ -170,7 +170,7 @@ fn users(
         .shown_by(elsewhere(snapshot, node, &row.asks))
         .so(row.ends.clone())
         .fix(
-            Remedy::new("keep as many free on another node, or plan its pause; what runs where:")
+            Remedy::new("keep that many free on another node, or plan for the outage")
                 .command(kubectl.line(["get", "pods", "-n", &row.namespace, "-o", "wide"])),
         );
         found.push(item);
@@ -231,7 +231,7 @@ fn ends(snapshot: &Snapshot, pod: &Pod) -> String {
         let elsewhere = models::elsewhere(snapshot, pod, &[pod.node().unwrap_or_default()]);
         return match elsewhere.as_deref() {
             Ok([]) => "all answers of the model, until GPUStack has loaded it again".to_owned(),
-            Ok(nodes) => format!("one replica; {} goes on", listed(nodes)),
+            Ok(nodes) => format!("one replica ({} keeps answering)", listed(nodes)),
             Err(_) => "a replica, until GPUStack has loaded it again".to_owned(),
         };
     }
@@ -347,9 +347,9 @@ fn autoscaler(
     if let Some(metric) = corrections.unserved {
         add(
             Code::HpaMetricUnsupported,
-            format!("{name} waits for the resource metric {metric}, which nothing serves"),
-            "it never scales by it; only its bounds hold",
-            "scale by what an exporter tells; with DCGM's and prometheus-adapter, for example:",
+            format!("HPA {name} waits for the resource metric {metric}, which nothing serves"),
+            "it never scales on that metric",
+            "scale on an exporter's metric, such as DCGM's through prometheus-adapter:",
             patch(&corrections.metrics, &[]),
         );
     }
@@ -357,9 +357,9 @@ fn autoscaler(
         let all = [corrections.metrics.as_slice(), &corrections.replicas].concat();
         add(
             Code::HpaVersionRemoved,
-            format!("{name} was applied as {version}, which Kubernetes 1.26 no longer has"),
+            format!("HPA {name} was applied as {version}, which Kubernetes 1.26 no longer has"),
             "the next kubectl apply or helm upgrade with its manifest fails",
-            "replace its manifest by what this prints, as autoscaling/v2 wants it:",
+            "replace its manifest with the autoscaling/v2 form, which the command prints:",
             match all.is_empty() {
                 true => Some(kubectl.line(["get", "hpa", name, "-n", namespace, "-o", "yaml"])),
                 false => patch(&all, &["--dry-run=client", "-o", "yaml"]),
@@ -383,7 +383,7 @@ fn autoscaler(
         add(
             Code::HpaTargetMissing,
             format!(
-                "{name} scales {}/{}, which does not exist",
+                "HPA {name} scales {}/{}, which does not exist",
                 target.kind.to_lowercase(),
                 target.name
             ),
@@ -395,7 +395,7 @@ fn autoscaler(
     if !corrections.replicas.is_empty() {
         add(
             Code::HpaMinOne,
-            format!("{name} may run a single replica"),
+            format!("HPA {name} can scale down to one replica"),
             "in quiet hours the loss of one node leaves none, until another has loaded its model",
             "let it run two, if there are accelerators for them:",
             patch(&corrections.replicas, &[]),

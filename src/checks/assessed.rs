@@ -283,14 +283,12 @@ fn to_capture<'a>(
         Severity::Unknown,
         Certainty::Possible,
         about.clone(),
-        format!("the files do not contain {}", some_of(&what, 3)),
+        format!("the files do not show {}", some_of(&what, 3)),
     )
     .shown_by(absent.iter().map(|entry| format!("{}: {}", entry.what, entry.why)).collect())
     .so("they could change the verdict");
     let resources: Vec<String> = kinds.map(|kind| kind.resource()).collect();
-    item.remedy.text =
-        "capture the missing objects and run the check again (or use `kubectl gpustack-ha snapshot`):"
-            .to_owned();
+    item.remedy.text = "capture the missing objects, then check again:".to_owned();
     item.remedy.command = Some(kubectl.captured(&resources.join(",")));
     item
 }
@@ -303,7 +301,7 @@ fn unknown(told: &Told, about: &ObjectRef, kubectl: &Kubectl) -> Finding {
         Severity::Unknown,
         Certainty::Possible,
         about.clone(),
-        format!("{} is not known", entry.what),
+        format!("could not check {}", entry.what),
     )
     .shown_by(vec![entry.why.clone()])
     .so("it could change the verdict");
@@ -321,8 +319,8 @@ fn unknown(told: &Told, about: &ObjectRef, kubectl: &Kubectl) -> Finding {
                 .unwrap_or_default()
         ),
         None if gap.missing.is_some() => "run the check again when the cluster answers".to_owned(),
-        None if !told_by.is_empty() => "ask the API server, which stores nothing:".to_owned(),
-        None => "check this yourself".to_owned(),
+        None if !told_by.is_empty() => "ask the API server with a dry run:".to_owned(),
+        None => format!("check by hand {}", gap.what),
     };
     if !told_by.is_empty() {
         item.remedy.command = Some(kubectl.line(told_by));
@@ -342,7 +340,7 @@ fn unknown(told: &Told, about: &ObjectRef, kubectl: &Kubectl) -> Finding {
         kubectl.line(words)
     });
     if let Some((namespace, name)) = &gap.pod {
-        item.remedy.text = format!("run the check again when {name} has a node, or is gone");
+        item.remedy.text = format!("check again when pod {name} is scheduled or deleted");
         item.remedy.command =
             Some(kubectl.line(["get", "pod", name, "-n", namespace, "-o", "wide"]));
     }

@@ -62,7 +62,7 @@ pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &Request) -> Contr
 
 pub(super) fn store(plane: Option<&ControlPlane<'_>>) -> StoreInfo {
     let (kind, text) = match plane.map(|plane| &plane.store) {
-        None => ("unknown", "where objects are kept was not read".to_owned()),
+        None => ("unknown", "no problem was found in what was read about etcd".to_owned()),
         Some(Store::Etcd) => ("etcd", "etcd runs on nodes of this cluster".to_owned()),
         Some(Store::External(hosts)) => {
             ("external", format!("etcd runs outside of this cluster, at {}", listed(hosts)))
@@ -191,7 +191,8 @@ pub(super) fn standing(snapshot: &Snapshot, plane: &ControlPlane<'_>) -> Vec<Fin
             etcd(),
             format!("etcd has one member, on {}", listed(&names)),
             vec![members],
-            "while its node reboots, nothing is scheduled, replaced or scaled; if its disk is lost, so is the cluster",
+            "while its node reboots, nothing is scheduled, replaced or scaled. If its disk is \
+                lost, so is the cluster",
             grow(snapshot),
         );
     }
@@ -206,8 +207,8 @@ pub(super) fn standing(snapshot: &Snapshot, plane: &ControlPlane<'_>) -> Vec<Fin
                 vec![format!("an address of {name}")],
                 "while that node reboots, this address reaches no API server",
                 Remedy::new(
-                    "put a load balancer or a virtual IP before the API servers, and its \
-                        name there",
+                    "put a load balancer or a virtual IP in front of the API servers, and use \
+                        its address",
                 ),
             );
         }
@@ -219,19 +220,16 @@ pub(super) fn standing(snapshot: &Snapshot, plane: &ControlPlane<'_>) -> Vec<Fin
 fn grow(snapshot: &Snapshot) -> Remedy {
     match snapshot.control_plane_endpoint.as_deref() {
         Some("") => Remedy::new(
-            "kubeadm takes no further control-plane node without controlPlaneEndpoint: set \
-                it in kubeadm-config to an address that can move, and renew the API server's \
-                certificate with it; then join two nodes",
+            "set controlPlaneEndpoint in kubeadm-config to an address that can move. Renew the \
+                API server's certificate with it. Then join two control-plane nodes",
         ),
         Some(_) => Remedy::new(
-            "join control-plane nodes until there are three members, one right after the \
-                other, as two are worse than one; this prints, on a control-plane node, what a \
-                new one runs:",
+            "join control-plane nodes until there are three, as two are worse than one. Print \
+                the join command on a control-plane node:",
         )
         .command(JOIN.to_owned()),
         None => Remedy::new(
-            "run three members: add control-plane nodes one right after the other, as two \
-                members are worse than one",
+            "add control-plane nodes until etcd has three members. Two are worse than one",
         ),
     }
 }
@@ -287,7 +285,7 @@ fn taken(snapshot: &Snapshot, plane: &ControlPlane<'_>, nodes: &[String]) -> Vec
             &node.metadata.name,
             format!("the reboot of {} leaves no API server", node.metadata.name),
             "running pods continue, but nothing is scheduled, replaced or scaled until then",
-            "reboot it when that can wait; or add control-plane nodes first",
+            "reboot it when an outage of the API is acceptable, or add control-plane nodes first",
         );
     }
     let (going, staying): (Vec<_>, Vec<_>) =
@@ -303,11 +301,15 @@ fn taken(snapshot: &Snapshot, plane: &ControlPlane<'_>, nodes: &[String]) -> Vec
                 Severity::Unsafe,
                 node,
                 format!(
-                    "etcd loses its quorum: {left} of {voters} members are left, and it needs {quorum}"
+                    "etcd loses its quorum: {left} of {voters} members are left, and it needs \
+                        {quorum}"
                 ),
                 "the API does not answer until the node is back",
                 match voters {
-                    1 | 2 => "reboot it when that can wait; or run three members first",
+                    1 | 2 => {
+                        "reboot it when an outage of the API is acceptable, or run three \
+                            members first"
+                    }
                     _ => {
                         "bring the missing member back first, and reboot one control-plane node \
                             at a time"

@@ -292,7 +292,7 @@ fn gaps(facts: &Facts<'_>, install: Option<&Install<'_>>, all: bool, every: bool
     {
         gaps.insert(Gap::undecided(
             "how old the last renewals are",
-            "the files do not say when they were captured; without that no lease is called stale",
+            "the files do not say when they were captured",
         ));
     }
     if all && let Err(missing) = snapshot.leases.all() {

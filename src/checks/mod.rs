@@ -121,3 +121,12 @@ pub fn at_least(kubectl: &Kubectl, scaler: &HorizontalPodAutoscaler, replicas: i
 pub fn count(number: usize) -> i64 {
     i64::try_from(number).unwrap_or(i64::MAX)
 }
+
+/// The first of the kinds of requests that a webhook is called for.
+pub fn first_request(affected: &[String]) -> String {
+    match affected {
+        [] => "which it applies".to_owned(),
+        [only] => only.clone(),
+        [first, ..] => format!("{first}, and others"),
+    }
+}

@@ -26,10 +26,7 @@ pub fn assess(
     let mut gaps: BTreeSet<Gap> = budgets
         .missing
         .iter()
-        .map(|missing| {
-            Gap::unread("which disruption budgets there are, and what they count", missing)
-                .decisive()
-        })
+        .map(|missing| Gap::unread("which PDBs there are, and what they count", missing).decisive())
         .collect();
     gaps.extend(no_install(snapshot, install));
     for review in reviews {
@@ -38,7 +35,7 @@ pub fn assess(
             gaps.insert(
                 Gap::unread(
                     format!(
-                        "whether budget {}/{} can ever allow an eviction",
+                        "whether PDB {}/{} can ever allow an eviction",
                         meta.namespace, meta.name
                     ),
                     missing,
@@ -50,7 +47,7 @@ pub fn assess(
     for review in reviews.iter().filter(|review| !review.guarded.is_empty()) {
         if let Err(missing) = snapshot.autoscalers.in_namespace(&review.budget.metadata.namespace) {
             gaps.insert(Gap::unread(
-                "whether autoscalers change how many replicas a budget counts",
+                "whether autoscalers change how many replicas a PDB counts",
                 &missing,
             ));
         }

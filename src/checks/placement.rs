@@ -238,20 +238,20 @@ fn gaps(facts: &Facts<'_>, all: bool) -> BTreeSet<Gap> {
     for (kind, missing) in called::unread(snapshot) {
         gaps.insert(match kind {
             CalledKind::Webhook => {
-                Gap::unread("which webhooks the loss of a node would unserve", &missing).decisive()
+                Gap::unread("which webhooks fail with a node", &missing).decisive()
             }
             CalledKind::ApiService => {
-                Gap::unread("which aggregated APIs the loss of a node would unserve", &missing)
+                Gap::unread("which aggregated APIs fail with a node", &missing)
             }
             CalledKind::Conversion => {
-                Gap::unread("which conversion webhooks the loss of a node would unserve", &missing)
+                Gap::unread("which conversion webhooks fail with a node", &missing)
             }
         });
     }
     for workload in facts.workloads.iter().filter(|workload| workload.id.is_some()) {
         if let Err(missing) = snapshot.budgets.in_namespace(&workload.key.namespace) {
             let served = workload.id.is_some_and(|id| id.info().loss == Loss::Served);
-            let gap = Gap::unread("which budgets cover the components", &missing);
+            let gap = Gap::unread("which PDBs cover the components", &missing);
             let decides = served && workload.desired.is_some_and(|wanted| wanted > 1);
             gaps.insert(if decides { gap.decisive() } else { gap });
         }

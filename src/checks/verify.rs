@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::codes::Code;
-use crate::findings::finding::{Finding, Severity, Verdict};
+use crate::findings::finding::{Finding, Verdict};
 use crate::findings::provided::Provided;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
@@ -14,7 +14,7 @@ use crate::kubernetes::control_plane::ControlPlane;
 use crate::report::document::Header;
 use crate::report::placement::{ComponentPlacement, Placement};
 use crate::report::verify::{Check, Verification};
-use crate::report::words::counted;
+use crate::report::words::{counted, some_in_words};
 
 use super::assessed::{Request, conclude, header, install_not_found, sort};
 use super::standing::facts::{Facts, Workload};
@@ -195,12 +195,10 @@ fn judged<'f>(
     findings: impl Iterator<Item = &'f Finding>,
 ) -> Check {
     let against = findings
-        .filter(|finding| codes.contains(&finding.code) && !finding.accepted)
-        .max_by_key(|finding| finding.severity);
+        .filter(|finding| codes.contains(&finding.code))
+        .max_by_key(|finding| (finding.counts(), finding.severity));
     let (state, evidence) = match (against, shown) {
-        (Some(finding), Ok(shown)) if finding.severity == Severity::Info => {
-            ("ok", format!("{shown}; note: {}", finding.message))
-        }
+        (Some(finding), Err(why)) if finding.accepted => ("unknown", why),
         (Some(finding), _) => (state(finding), finding.message.clone()),
         (None, Ok(shown)) => ("ok", shown),
         (None, Err(why)) => ("unknown", why),
@@ -209,7 +207,7 @@ fn judged<'f>(
 }
 
 fn state(finding: &Finding) -> &'static str {
-    if finding.severity > Severity::Info { "fail" } else { "ok" }
+    if finding.counts() { "fail" } else { "ok" }
 }
 
 /// Of many workloads each check that fails, and how many pass it, or may.
@@ -225,18 +223,16 @@ fn in_short(checks: Vec<Check>) -> Vec<Check> {
         }
     }
     for (what, _) in CHECKS {
-        let passed: Vec<&Check> = good.iter().filter(|check| check.what == *what).collect();
-        let noted = passed.iter().filter(|check| check.code.is_some()).count();
-        if !passed.is_empty() {
+        let (passed, noted): (Vec<&Check>, Vec<&Check>) =
+            good.iter().filter(|check| check.what == *what).partition(|check| check.passed());
+        for alike in [noted, passed] {
+            let Some(first) = alike.first() else { continue };
+            let evidence =
+                if first.passed() { "no problem found" } else { &first.evidence }.to_owned();
             short.push(Check {
-                component: counted(passed.len(), "workload"),
-                what,
-                state: "ok",
-                evidence: match noted {
-                    0 => "no problem found".to_owned(),
-                    some => format!("{some}: see the notes below"),
-                },
-                code: None,
+                component: counted(alike.len(), "workload"),
+                evidence,
+                ..(*first).clone()
             });
         }
     }
@@ -249,6 +245,9 @@ fn spread(placement: &Placement, known: bool) -> String {
         return "Cannot tell which workloads fail with a node".to_owned();
     }
     let none = placement.components.iter().filter(|component| component.ready == 0).count();
+    if placement.components.is_empty() {
+        return "No Deployment or StatefulSet was found".to_owned();
+    }
     if none == placement.components.len() {
         return "No workload has a Ready replica".to_owned();
     }
@@ -419,7 +418,7 @@ fn survival(facts: &Facts<'_>, placement: &Placement, known: bool) -> (Option<bo
             let names: Vec<String> = down.iter().map(|component| component.name.clone()).collect();
             (
                 Some(false),
-                format!("This installation is not whole: no pod of {} is Ready", listed(&names)),
+                format!("This installation is down in part: no pod of {} is Ready", listed(&names)),
             )
         }
         None => (Some(true), "This installation survives the loss of any one node".to_owned()),
@@ -429,8 +428,9 @@ fn survival(facts: &Facts<'_>, placement: &Placement, known: bool) -> (Option<bo
             (
                 Some(false),
                 format!(
-                    "This installation does not survive the loss of {node}, which runs all Ready replicas of {}",
-                    listed(&components)
+                    "This installation does not survive the loss of {node}. All Ready replicas \
+                        of {} run there",
+                    some_in_words(&components, 2)
                 ),
             )
         }

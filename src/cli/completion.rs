@@ -16,7 +16,7 @@ use super::complete::{ASKED, LINK};
 #[command(after_help = "Once:                              kubectl gpustack-ha completion install
 For kubectl-gpustack_ha in bash:   source <(kubectl gpustack-ha completion bash)")]
 pub struct CompletionArgs {
-    /// What to do
+    /// install, bash, zsh, fish or powershell
     #[arg(value_enum, value_name = "SHELL")]
     pub what: Completion,
 }
@@ -59,7 +59,7 @@ pub fn run(what: Completion) -> Result<u8, Failure> {
 /// this one on PATH.
 fn install() -> Result<(), Failure> {
     let called = called_as()
-        .ok_or_else(|| Failure::unreadable("it cannot be told where this program lies", None))?;
+        .ok_or_else(|| Failure::unreadable("cannot find the path of this program", None))?;
     let directory = called.parent().unwrap_or(Path::new("."));
     let link = directory.join(format!("{LINK}{}", std::env::consts::EXE_SUFFIX));
     let made = make(&called, &link).map_err(|error| {
@@ -75,8 +75,8 @@ fn install() -> Result<(), Failure> {
     printed(io::Write::write_all(
         &mut io::stdout().lock(),
         format!(
-            "{} ({word})\n\
-             It serves every shell with kubectl's own completion: see `kubectl completion --help`.\n",
+            "{} ({word})\nIt serves every shell with kubectl's own completion: see `kubectl \
+                completion --help`.\n",
             link.display()
         )
         .as_bytes(),

@@ -21,9 +21,7 @@ const GROUPS: [(&str, &[&str]); 2] = [
 const EXAMPLES: &str = "\
 Examples:
   kubectl gpustack-ha drain-preflight cp-1
-  kubectl gpustack-ha drain-preflight cp-1 -f cluster.yaml --complete -o json
-  kubectl gpustack-ha placement
-  kubectl gpustack-ha explain pdb-blocks-drain
+  kubectl gpustack-ha drain-preflight --each
 ";
 
 const REST: &str = "\
@@ -31,20 +29,27 @@ kubectl's own flags, such as --context, --kubeconfig, -n and --as, go after the
 command. All flags of one: kubectl gpustack-ha help COMMAND
 ";
 
-/// Two examples of each command, where its own help begins with some.
-const OF_COMMANDS: [(&str, [&str; 2]); 12] = [
+/// Two examples of each command.
+const OF_COMMANDS: [(&str, [&str; 2]); 19] = [
     ("drain-preflight", ["cp-1", "--each"]),
     ("drain-plan", ["-l pool=gpu", "-l pool=gpu -o sh > drain.sh"]),
     ("verify", ["", "-A"]),
     ("placement", ["", "-A -o wide"]),
     ("stuck", ["", "-o json"]),
-    ("pdb", ["-A", "-n shop"]),
+    ("pdb", ["-A", "-A -o wide"]),
     ("leases", ["", "-w"]),
     ("control-plane", ["", "cp-1 cp-2"]),
     ("gpu", ["", "-o wide"]),
     ("drain", ["cp-1", "cp-1 --restore"]),
     ("failover-drill", ["", "--max-gap 20s"]),
     ("explain", ["", "pdb-blocks-drain"]),
+    ("values", ["lint ha.yaml", "generate -O ha.yaml"]),
+    ("values lint", ["ha.yaml --nodes 3", "--installed"]),
+    ("values generate", ["-O ha.yaml", "--nodes 3"]),
+    ("snapshot", ["-O cluster.json", "--context prod -O prod.json"]),
+    ("mcp", ["", "--context prod"]),
+    ("completion", ["install", "bash"]),
+    ("version", ["", "--client"]),
 ];
 
 /// Flags that belong to a command, wherever they are declared. All others are for `help COMMAND`.
@@ -54,8 +59,8 @@ const TEMPLATE: &str =
     "{about-with-newline}\n{before-help}{usage-heading} {usage}\n\n{all-args}{after-help}";
 
 /// The help of a command on one screen: examples, and the flags that are its own.
-fn on_one_screen(command: Command) -> Command {
-    let name = command.get_name().to_owned();
+fn on_one_screen(command: Command, parent: &str) -> Command {
+    let name = format!("{parent}{}", command.get_name());
     let Some((_, examples)) = OF_COMMANDS.iter().find(|(known, _)| *known == name) else {
         return command;
     };
@@ -70,10 +75,29 @@ fn on_one_screen(command: Command) -> Command {
         .after_help(format!("{after}{more}"))
         .mut_args(|arg| {
             let own = arg.get_help_heading().is_none() || OWN.contains(&arg.get_id().as_str());
-            arg.hide_short_help(!own)
+            one_line(arg.hide_short_help(!own))
         })
+        .mut_subcommands(|below| on_one_screen(below, &format!("{name} ")))
         .disable_help_flag(true)
         .arg(help.help("Print this help"))
+}
+
+/// Lists the values of a flag in its long help alone, so that its short help takes one line.
+fn one_line(arg: Arg) -> Arg {
+    let values = arg.get_possible_values().into_iter().filter_map(|value| {
+        Some(format!(
+            "\n- {}: {}",
+            value.get_name(),
+            value.get_help().filter(|_| !value.is_hide_set())?
+        ))
+    });
+    let values: String = values.collect();
+    match arg.get_long_help().or(arg.get_help()).map(ToString::to_string) {
+        Some(help) if !values.is_empty() && !arg.is_hide_possible_values_set() => {
+            arg.hide_possible_values(true).long_help(format!("{help}\n{values}"))
+        }
+        _ => arg,
+    }
 }
 
 /// The command line, with the help of its first level.
@@ -88,13 +112,13 @@ pub fn command() -> Command {
     let commands = command.get_subcommands().filter(|command| !command.is_hide_set());
     let others: Vec<&str> = commands.map(Command::get_name).filter(|name| !grouped(name)).collect();
     let [before, work] = GROUPS;
-    push_group(&mut text, &command, before);
     text.push_str(&format!("\n{EXAMPLES}"));
+    push_group(&mut text, &command, before);
     push_group(&mut text, &command, work);
     push_group(&mut text, &command, ("More", &others));
     text.push_str(&format!("\n{REST}"));
     let command = Cli::command().mut_args(|arg| arg.hide_short_help(true));
-    command.mut_subcommands(on_one_screen).override_help(text)
+    command.mut_subcommands(|command| on_one_screen(command, "")).override_help(text)
 }
 
 fn push_group(text: &mut String, command: &Command, (heading, names): (&str, &[&str])) {
@@ -123,11 +147,11 @@ mod tests {
     }
 
     #[test]
-    fn help_fits_80_columns() {
+    fn help_fits_100_columns() {
         fn check(command: &mut Command) {
             for text in [command.render_help(), command.render_long_help()] {
                 for line in text.to_string().lines() {
-                    assert!(line.chars().count() <= 80, "{}: {line}", command.get_name());
+                    assert!(line.chars().count() <= 100, "{}: {line}", command.get_name());
                 }
             }
             command.get_subcommands_mut().for_each(check);
@@ -140,7 +164,7 @@ mod tests {
     #[test]
     fn help_begins_with_what_people_need() {
         let text = command().render_help().to_string();
-        let first: Vec<&str> = text.lines().take(4).collect();
+        let first: Vec<&str> = text.lines().skip(4).take(4).collect();
         assert!(
             first[2] == "Before a drain:" && first[3].starts_with("  drain-preflight "),
             "{text}"

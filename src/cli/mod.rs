@@ -23,7 +23,7 @@ use crate::questions::{Asked, explain, mcp, snapshot, values, version};
     bin_name = "kubectl gpustack-ha",
     version,
     about = "Predict what kubectl drain will do, before you run it",
-    max_term_width = 80
+    max_term_width = 100
 )]
 pub struct Cli {
     /// The command.
@@ -46,11 +46,11 @@ pub enum Command {
     FailoverDrill(drill::DrillArgs),
     /// Check Helm values for GPUStack's operator, or write them
     Values(values::ValuesArgs),
-    /// Say what a finding means, and how to fix it
+    /// Explain a finding, and how to fix it
     Explain(explain::ExplainArgs),
-    /// Write all that the commands read into one file
+    /// Save what the commands read in one file
     Snapshot(snapshot::SnapshotArgs),
-    /// Answer an assistant, by the Model Context Protocol; read-only
+    /// Serve read-only tools to an AI assistant (MCP)
     Mcp(mcp::McpArgs),
     /// Complete commands, flags and names in the shell
     Completion(completion::CompletionArgs),

@@ -19,8 +19,9 @@ const EKS: Drainer = Drainer {
     cordons_all: true,
     says: "PodEvictionFailure, which names the node and no pod",
     settings: &[Setting {
-        text: "have it delete pods past their budgets after 15 min",
-        command: "aws eks update-nodegroup-version --cluster-name CLUSTER --nodegroup-name {pool} --force",
+        text: "have it delete pods past their PDBs after 15 min",
+        command: "aws eks update-nodegroup-version --cluster-name CLUSTER --nodegroup-name \
+            {pool} --force",
     }],
     open: &[PODS],
     pool: Some("eks.amazonaws.com/nodegroup"),
@@ -46,7 +47,7 @@ const GKE: Drainer = Drainer {
     old_node: OldNode::Gone,
     says: "a DisruptionEvent POD_PDB_VIOLATION in Cloud Logging",
     settings: &[Setting {
-        text: "set how long it waits for budgets: nodeDrainConfig.pdbTimeoutDuration of the node pool",
+        text: "set how long it waits for PDBs: nodeDrainConfig.pdbTimeoutDuration of the node pool",
         command: "",
     }],
     open: &[PODS],
@@ -71,7 +72,8 @@ const AKS: Drainer = Drainer {
     says: "UpgradeFailed, which names the node and the pod",
     settings: &[Setting {
         text: "have it leave out nodes that do not drain, instead of failing",
-        command: "az aks nodepool update --resource-group GROUP --cluster-name CLUSTER --name {pool} --undrainable-node-behavior Cordon",
+        command: "az aks nodepool update --resource-group GROUP --cluster-name CLUSTER --name \
+            {pool} --undrainable-node-behavior Cordon",
     }],
     open: &[PODS],
     pool: Some("kubernetes.azure.com/agentpool"),
@@ -181,7 +183,7 @@ const HYPERPOD: Drainer = Drainer {
     end: End::Skips,
     old_node: OldNode::Wiped,
     says: "the node uncordoned, with its old image",
-    settings: &[Setting { text: "have it go on past budgets: OnDrainTimeout=Force", command: "" }],
+    settings: &[Setting { text: "have it go on past PDBs: OnDrainTimeout=Force", command: "" }],
     open: &[PODS],
     owns: &[Mark::LabelIs("sagemaker.amazonaws.com/compute-type", &["hyperpod"])],
     writes: &[],
@@ -209,7 +211,7 @@ pub static DRAINERS: &[Drainer] = &[
         title: "an EKS update with strategy MINIMAL",
         new_node: NewNode::Last,
         cordons_all: false,
-        open: &[PODS, "the other old nodes take pods until it is their turn"],
+        open: &[PODS, "the other old nodes take pods until they are drained"],
         owns: &[],
         busy: &[],
         sources: &[
@@ -293,7 +295,8 @@ pub static DRAINERS: &[Drainer] = &[
         old_node: OldNode::Gone,
         says: "Drain failed, in the Machine's lastOperation",
         settings: &[Setting {
-            text: "set how long it waits: machineControllerManager.machineDrainTimeout of the Shoot's worker",
+            text: "set how long it waits: machineControllerManager.machineDrainTimeout of the \
+                Shoot's worker",
             command: "",
         }],
         pool: Some("worker.gardener.cloud/pool"),
@@ -311,7 +314,7 @@ pub static DRAINERS: &[Drainer] = &[
         old_node: OldNode::Gone,
         says: "a work request that does not succeed",
         settings: &[Setting {
-            text: "have it go on past budgets: isForceDeleteAfterGraceDuration of the node pool",
+            text: "have it go on past PDBs: isForceDeleteAfterGraceDuration of the node pool",
             command: "",
         }],
         open: &[PODS],
@@ -404,10 +407,11 @@ pub static DRAINERS: &[Drainer] = &[
         pods: Pods::Managed,
         says: "error draining machine",
         settings: &[Setting {
-            text: "set rkeConfig.upgradeStrategy.workerDrainOptions, gracePeriod among them: without it pods are killed at once",
+            text: "set rkeConfig.upgradeStrategy.workerDrainOptions, gracePeriod among them: \
+                without it pods are killed immediately",
             command: "",
         }],
-        open: &["it is told to drain, which it does not do by default"],
+        open: &["it is configured to drain, which it does not do by default"],
         owns: &[Mark::Label("rke.cattle.io/machine")],
         writes: &[],
         sources: &["rancher/rancher: `pkg/controllers/capr/machinedrain/machinedrain.go`"],
@@ -429,9 +433,10 @@ pub static DRAINERS: &[Drainer] = &[
         name: "kured",
         title: "kured",
         limit: Limit::DaemonSet { name: "kured", flag: "--drain-timeout", force: "--force-reboot" },
-        says: "\"Error draining\" in its log; no other node reboots meanwhile",
+        says: "\"Error draining\" in its log; no other node reboots until then",
         settings: &[Setting {
-            text: "add --drain-timeout=15m to the arguments of its DaemonSet: it then leaves the node out",
+            text: "add --drain-timeout=15m to the arguments of its DaemonSet: it then leaves \
+                the node out",
             command: "",
         }],
         open: &["it has no --drain-timeout"],
@@ -452,7 +457,8 @@ pub static DRAINERS: &[Drainer] = &[
         says: "ScaleDownFailed, again and again",
         settings: &[Setting {
             text: "keep it away from the node",
-            command: "kubectl annotate node {node} cluster-autoscaler.kubernetes.io/scale-down-disabled=true",
+            command: "kubectl annotate node {node} \
+                cluster-autoscaler.kubernetes.io/scale-down-disabled=true",
         }],
         open: &["its pods ask for less than half of the node, as it takes no other"],
         owns: &[Mark::Runs("cluster-autoscaler")],
@@ -481,10 +487,12 @@ pub static DRAINERS: &[Drainer] = &[
         patience: Some(5),
         end: End::Skips,
         pods: Pods::Accelerated,
-        says: "the node's label nvidia.com/gpu-driver-upgrade-state=upgrade-failed; it stays cordoned",
+        says: "the node's label nvidia.com/gpu-driver-upgrade-state=upgrade-failed; it stays \
+            cordoned",
         settings: &[Setting {
             text: "have it try the node again",
-            command: "kubectl label node {node} nvidia.com/gpu-driver-upgrade-state=upgrade-required --overwrite",
+            command: "kubectl label node {node} \
+                nvidia.com/gpu-driver-upgrade-state=upgrade-required --overwrite",
         }],
         owns: &[Mark::Label("nvidia.com/gpu-driver-upgrade-state")],
         busy: &[Mark::LabelIs(
@@ -512,7 +520,8 @@ pub static DRAINERS: &[Drainer] = &[
         pods: Pods::Awaited,
         says: "the node's event AwaitingPodCompletion",
         settings: &[Setting {
-            text: "have it evict pods: node-drainer.userNamespaces[].mode=Immediate in its Helm values",
+            text: "have it evict pods: node-drainer.userNamespaces[].mode=Immediate in its \
+                Helm values",
             command: "",
         }],
         busy: &[Mark::LabelIs(

@@ -156,8 +156,8 @@ codes! {
     HpaMinOne "hpa-min-one": "An autoscaler may scale down to one replica, which fails with its \
         node.";
     HpaTargetMissing "hpa-target-missing": "An autoscaler scales a workload that does not exist.";
-    AutoscalerMarkIgnored "autoscaler-mark-ignored": "The drain evicts a pod that autoscalers are \
-        told to leave alone.";
+    AutoscalerMarkIgnored "autoscaler-mark-ignored": "The drain evicts a pod that autoscalers are asked to leave \
+        alone.";
     ValuesUnknownKey "values-unknown-key": "The chart does not have this key, so it has no effect.";
     ValuesWrongKey "values-wrong-key": "The setting has another name or place, so this key has no \
         effect.";

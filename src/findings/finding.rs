@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::text::arguments;
 use crate::text::excerpt::Excerpt;
 
 use super::codes::Code;
@@ -126,6 +127,9 @@ pub struct Remedy {
     /// When it helps.
     #[serde(skip)]
     pub helps: Helps,
+    /// What avoids it altogether, though no command does that: such as another node.
+    #[serde(skip)]
+    pub instead: Option<String>,
 }
 
 impl Remedy {
@@ -147,6 +151,25 @@ impl Remedy {
     /// For after the drain.
     pub fn later(self) -> Self {
         Self { helps: Helps::After, ..self }
+    }
+
+    /// With what avoids it altogether.
+    pub fn instead(self, instead: impl Into<Option<String>>) -> Self {
+        Self { instead: instead.into(), ..self }
+    }
+
+    /// Whether its command only shows objects, and so is not the fix.
+    pub fn only_looks(&self) -> bool {
+        let words = self.command.as_deref().map(arguments).unwrap_or_default();
+        words.iter().any(|word| ["get", "describe", "logs", "can-i"].contains(word))
+            && !words.contains(&">")
+    }
+
+    /// What to do, as a sentence that stands above its command.
+    pub fn to_do(&self) -> String {
+        let below =
+            if self.command.is_some() && !self.only_looks() { " (command below)" } else { "" };
+        format!("{}{below}.", self.alone())
     }
 
     /// What is left where nothing helps.
@@ -242,11 +265,14 @@ impl Finding {
         Self { remedy, ..self }
     }
 
+    /// Whether it counts against the verdict.
+    pub fn counts(&self) -> bool {
+        self.severity > Severity::Info && !self.accepted
+    }
+
     /// The one that decides the verdict.
     pub fn deciding(findings: &[Self]) -> Option<&Self> {
-        let open = findings
-            .iter()
-            .filter(|finding| !finding.accepted && finding.severity > Severity::Info);
+        let open = findings.iter().filter(|finding| finding.counts());
         // What follows from a workload that goes down matters less than the workload.
         let follows = |finding: &Self| {
             matches!(

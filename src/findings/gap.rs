@@ -77,9 +77,7 @@ impl Gap {
                 Some(Class::Budgets) => format!("the PDBs allow the eviction of {evicted}"),
                 Some(Class::Nodes) => "the evicted pods fit on other nodes".to_owned(),
                 Some(Class::Replacements) => "the evicted pods are recreated".to_owned(),
-                Some(Class::Calls) => {
-                    "the webhooks have a ready endpoint, and admit the requests".to_owned()
-                }
+                Some(Class::Calls) => "webhooks and admission policies allow it".to_owned(),
                 None => "what could not be decided does no harm".to_owned(),
             };
         };

@@ -29,23 +29,18 @@ impl Part {
     pub const fn stops(self) -> &'static str {
         match self {
             Self::Server { routes: None } => {
-                "GPUStack's UI, API and scheduler stop for minutes, up to version 2.2 with the \
-                    answers of all models (a second server is not supported)"
+                "GPUStack's UI, API and scheduler stop for minutes. Up to version 2.2 no model \
+                    answers either"
             }
             Self::Server { routes: Some(true) } => {
-                "GPUStack's UI, API and scheduler stop for minutes, and no model answers (a second \
-                    server is not supported)"
+                "GPUStack's UI, API and scheduler stop for minutes, and no model answers"
             }
             Self::Server { routes: Some(false) } => {
-                "GPUStack's UI, API and scheduler stop for minutes (a second server is not \
-                    supported)"
+                "GPUStack's UI, API and scheduler stop for minutes"
             }
             Self::Gateway => "no request reaches a model for a minute or more",
-            Self::Controller => {
-                "new routes wait, and a gateway that starts gets no configuration, for a minute or \
-                    more"
-            }
-            Self::PluginServer => "a gateway that starts waits for it, for a minute or more",
+            Self::Controller => "new routes and new gateway pods wait for a minute or more",
+            Self::PluginServer => "new gateway pods wait for a minute or more",
         }
     }
 

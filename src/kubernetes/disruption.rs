@@ -126,7 +126,7 @@ fn expected(snapshot: &Snapshot, pods: &[Counted<'_>]) -> Result<Result<i64, Str
 /// The scale of a controller (`finders`).
 fn scale(snapshot: &Snapshot, namespace: &str, owner: &OwnerReference) -> Result<Scale, NotRead> {
     let same = |uid: &str| uid.is_empty() || owner.uid.is_empty() || uid == owner.uid;
-    let gone = || Scale::None(format!("{} {} is gone", owner.kind, owner.name));
+    let gone = || Scale::None(format!("{} {} no longer exists", owner.kind, owner.name));
     let wanted = |kind: &str, replicas: Option<i64>| {
         Scale::Of(format!("{kind}/{}", owner.name), replicas.unwrap_or(1))
     };

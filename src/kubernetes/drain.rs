@@ -197,7 +197,7 @@ impl Refusal {
         match self {
             Self::DaemonSet => ("belongs to a DaemonSet", "belong to a DaemonSet"),
             Self::OrphanedDaemonSet => {
-                ("has a DaemonSet that is gone", "have a DaemonSet that is gone")
+                ("has a DaemonSet that no longer exists", "have a DaemonSet that no longer exists")
             }
             Self::LocalStorage => ("has an emptyDir volume", "have emptyDir volumes"),
             Self::Unmanaged => ("has no controller", "have no controller"),

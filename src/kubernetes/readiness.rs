@@ -14,9 +14,18 @@ const SETTERS: [(&str, &str); 2] = [
 /// The label by which charts name what they deploy.
 const NAME: &str = "app.kubernetes.io/name";
 
+/// Why new pods do not become Ready.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NeverReady {
+    pub reason: String,
+    /// What has to be repaired, and its namespace.
+    pub broken: String,
+    pub namespace: String,
+}
+
 /// Why a new pod does not become Ready: the controller that sets a gate of it is away. One that is
 /// not known, or runs outside of the cluster, is taken to be there, as it made the others Ready.
-pub fn gate_without_setter(snapshot: &Snapshot, spec: &PodSpec) -> Option<String> {
+pub fn gate_without_setter(snapshot: &Snapshot, spec: &PodSpec) -> Option<NeverReady> {
     spec.readiness_gates.iter().find_map(|gate| {
         let condition = &gate.condition_type;
         let (_, name) = SETTERS.iter().find(|(prefix, _)| condition.starts_with(prefix))?;
@@ -25,10 +34,11 @@ pub fn gate_without_setter(snapshot: &Snapshot, spec: &PodSpec) -> Option<String
         };
         let mut setters = snapshot.deployments.seen().iter().filter(is_it).peekable();
         let first = &setters.peek()?.metadata;
-        let meta = format!("{}/{}", first.namespace, first.name);
-        setters
-            .all(away)
-            .then(|| format!("deployment {meta} sets its readiness gate, and has no Ready pod"))
+        setters.all(away).then(|| NeverReady {
+            reason: format!("its readiness gate needs {}, which has no Ready pod", first.name),
+            broken: first.name.clone(),
+            namespace: first.namespace.to_string(),
+        })
     })
 }
 

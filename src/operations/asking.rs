@@ -8,8 +8,8 @@ use crate::findings::codes::Code;
 use crate::findings::finding::{Certainty, Finding, Severity, Verdict};
 use crate::questions::failure::Failure;
 use crate::report::document::DrainPreflight;
-use crate::report::page::{Block, Item, Report};
-use crate::report::words::{counted, sentence, some_of};
+use crate::report::page::Report;
+use crate::report::words::{counted, says, sentence, some_of};
 use crate::text::{aside, harmless};
 
 /// Pods that the question names before it counts.
@@ -31,15 +31,10 @@ pub fn show(document: &DrainPreflight) -> Option<String> {
     let page = document.page(false);
     let headline = page.headline()?;
     crate::tell!("{:<9}{}", headline.word(), harmless(&headline.text, false));
-    let blocks = page.sections.iter().flat_map(|section| &section.blocks);
-    let findings = blocks.filter_map(|block| match block {
-        Block::Findings(items) => Some(items),
-        _ => None,
-    });
-    for item in findings.flatten().filter(|item| item.severity > Severity::Info) {
-        let text = happens(item);
-        if !headline.text.contains(text.trim_end_matches('.')) {
-            crate::tell!("{:9}{}", "", harmless(&text, false));
+    // All of them, however many: the page leaves out what does not fit on a screen.
+    for finding in document.findings.iter().filter(|finding| finding.severity > Severity::Info) {
+        if !says(&headline.text, &finding.message) {
+            crate::tell!("{:9}{}", "", harmless(&sentence(&finding.message), false));
         }
     }
     let refused = matches!(document.verdict, Verdict::Unsafe | Verdict::Unknown);
@@ -50,12 +45,6 @@ pub fn show(document: &DrainPreflight) -> Option<String> {
             headline.text.trim_end_matches('.')
         )
     })
-}
-
-/// What a finding says, in a sentence.
-fn happens(item: &Item) -> String {
-    let text = if item.sentence.is_empty() { &item.subject } else { &item.sentence };
-    sentence(text)
 }
 
 /// What no uncordon brings back, in a sentence.
@@ -84,7 +73,7 @@ pub fn lost(document: &DrainPreflight) -> Option<String> {
         (data > 0).then(|| format!("the emptyDir data of {}", counted(data, "workload"))),
     ];
     let lost: Vec<String> = lost.into_iter().flatten().collect();
-    (!lost.is_empty()).then(|| format!("Deleted for good: {}.", lost.join("; ")))
+    (!lost.is_empty()).then(|| format!("Deleted permanently: {}.", lost.join("; ")))
 }
 
 /// Whether there is somebody to ask.
@@ -154,7 +143,7 @@ mod tests {
         assert_eq!(
             lost(&document).as_deref(),
             Some(
-                "Deleted for good: 2 pods: app/alone, app/with-data; the emptyDir data of 1 \
+                "Deleted permanently: 2 pods: app/alone, app/with-data; the emptyDir data of 1 \
                     workload."
             )
         );

@@ -56,11 +56,11 @@ pub struct DrainArgs {
     #[arg(short, long)]
     pub yes: bool,
 
-    /// Do the way out that drain-preflight prints, and put it back
+    /// Apply the preflight's advice, then undo it
     #[arg(long)]
     pub restore: bool,
 
-    /// Stop when nothing has moved for so long
+    /// Stop after this long without progress
     #[arg(long, default_value = "5m", value_parser = patience, value_name = "DURATION")]
     pub stuck_after: Duration,
 
@@ -68,8 +68,9 @@ pub struct DrainArgs {
     #[command(flatten)]
     pub drain: KubectlDrainFlags,
 
-    /// Drain in spite of these findings: CODE, or CODE=[NAMESPACE/]NAME of the object; several with
-    /// commas
+    /// Drain despite these findings
+    ///
+    /// Give CODE or CODE=[NAMESPACE/]NAME, and separate several with commas.
     #[arg(long, value_name = "CODE[=NAME]", value_parser = accepted, value_delimiter = ',', help_heading = "Verdict")]
     pub accept: Vec<Accepted>,
 
@@ -390,7 +391,7 @@ async fn watched(
         };
         failed = 0;
         let because = if let Some(node) = look.uncordoned.first() {
-            Some((Outcome::Stopped, format!("{node} was uncordoned meanwhile")))
+            Some((Outcome::Stopped, format!("{node} was uncordoned during the drain")))
         } else if look.unforeseen.is_empty() {
             unanswered = 0;
             None

@@ -35,10 +35,10 @@ use super::{patience, printable, reported, say};
     after_help = "It drains the node on which GPUStack's worker leads, watches another replica \
         take over, asks the API and the webhooks every second, and uncordons the node whatever \
         happens.\n\nExit codes: 0 passed; 1 too slow, not served, aborted or declined; 2 usage; 3 \
-        it could not be told; 130 Ctrl-C."
+        unknown; 130 Ctrl-C."
 )]
 pub struct DrillArgs {
-    /// Another lease than the worker's: [NAMESPACE/]NAME
+    /// Test this lease, [NAMESPACE/]NAME, not the worker's
     #[arg(long, value_name = "NAME")]
     pub lease: Option<String>,
 
@@ -46,7 +46,7 @@ pub struct DrillArgs {
     #[arg(short, long)]
     pub yes: bool,
 
-    /// The longest time without a leader that passes
+    /// Fail after this long without a leader
     #[arg(long, default_value = "30s", value_parser = patience, value_name = "DURATION")]
     pub max_gap: Duration,
 
@@ -86,7 +86,7 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
     let node = holder.node().ok_or_else(|| {
         let (name, identity) = (&lease.metadata.name, &lease.spec.holder_identity);
         let message = match identity.is_empty() {
-            true => format!("nobody leads by {name} now"),
+            true => format!("no pod holds lease {name} now"),
             false => format!("no pod of a node is {identity}, who holds {name}"),
         };
         Failure::unreadable(

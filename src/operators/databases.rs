@@ -37,17 +37,17 @@ pub(super) const CLOUD_NATIVE_PG: Operator = Operator {
             unless: "no other instance is Ready, streams, and runs on a node that stays",
             advice: &[
                 Advice::alone(
-                    "add a second instance: the operator then switches over by itself; or accept \
-                        that the database is down until then, with enablePDB: false in \
-                        {kind}/{name}",
+                    "add a second instance, so that the operator can switch over. Or accept \
+                        the outage, and set enablePDB: false in {kind}/{name}",
                     "kubectl scale {argument}/{name} -n {namespace} --replicas=2",
                 ),
                 Advice::alone(
-                    "accept that the database is down until then: enablePDB: false in {kind}/{name}",
+                    "accept that the database is down until then: enablePDB: false in \
+                        {kind}/{name}",
                     r#"kubectl patch {argument} {name} -n {namespace} --type=merge -p {"spec":{"enablePDB":false}}"#,
                 ),
                 Advice::among(
-                    "wait for the switchover; if it does not come, promote another instance",
+                    "wait for the switchover. If it does not come, promote another instance",
                     "kubectl-cnpg promote {name} {other} -n {namespace}",
                 ),
             ],
@@ -62,7 +62,7 @@ pub(super) const CLOUD_NATIVE_PG: Operator = Operator {
                     "kubectl get pods -n {namespace} -l cnpg.io/cluster={name} -o wide",
                 ),
                 Advice::always(
-                    "or go without its budgets for the time of the drain: enablePDB: false in \
+                    "or switch off its PDBs for the time of the drain: enablePDB: false in \
                         {kind}/{name}",
                     r#"kubectl patch {argument} {name} -n {namespace} --type=merge -p {"spec":{"enablePDB":false}}"#,
                 ),
@@ -108,9 +108,9 @@ pub(super) const ZALANDO: Operator = Operator {
             name: "postgres-*-pdb",
             selects: &[("spilo-role", "master")],
             during: During::MakesRoom,
-            does: "switches over once the node is cordoned, and has a replica elsewhere first; an \
-                only instance it deletes itself, past the budget",
-            unless: "no replica is in sync at the moment of the cordon, as it tries once; or \
+            does: "switches over once the node is cordoned, and has a replica elsewhere first. An \
+                only instance it deletes itself, past the PDB",
+            unless: "no replica is in sync at the moment of the cordon, as it tries once. Or \
                 node_readiness_label is set, and the node still has that label",
             advice: &[
                 Advice::among(
@@ -118,7 +118,7 @@ pub(super) const ZALANDO: Operator = Operator {
                     "kubectl exec -ti {pod} -n {namespace} -- patronictl switchover",
                 ),
                 Advice::always(
-                    "go without budgets for all its clusters: enable_pod_disruption_budget: false \
+                    "switch off the PDBs for all its clusters: enable_pod_disruption_budget: false \
                         in the operator's configuration",
                     "",
                 ),
@@ -163,7 +163,7 @@ pub(super) const CRUNCHY: Operator = Operator {
         does: "does nothing about it: Patroni elects another instance when the pod has gone",
         advice: &[
             Advice::alone(
-                "add a second instance: replicas: 2 in spec.instances of {kind}/{name}; or accept \
+                "add a second instance: replicas: 2 in spec.instances of {kind}/{name}. Or accept \
                     that the database is down until then, with minAvailable: 0 there",
                 "kubectl edit {argument}/{name} -n {namespace}",
             ),
@@ -341,7 +341,7 @@ pub(super) const REDIS_SPOTAHOME: Operator = Operator {
             resources: &[REDIS_FAILOVER],
             name: "rfr-*",
             advice: &[Advice::always(
-                "go without the budget of its Redis pods, in {kind}/{name}",
+                "switch off the PDB of its Redis pods, in {kind}/{name}",
                 r#"kubectl patch {argument} {name} -n {namespace} --type=merge -p {"spec":{"redis":{"disablePodDisruptionBudget":true}}}"#,
             )],
             ..Budget::PLAIN
@@ -350,7 +350,7 @@ pub(super) const REDIS_SPOTAHOME: Operator = Operator {
             resources: &[REDIS_FAILOVER],
             name: "rfs-*",
             advice: &[Advice::always(
-                "go without the budget of its sentinels, in {kind}/{name}",
+                "switch off the PDB of its sentinels, in {kind}/{name}",
                 r#"kubectl patch {argument} {name} -n {namespace} --type=merge -p {"spec":{"sentinel":{"disablePodDisruptionBudget":true}}}"#,
             )],
             ..Budget::PLAIN
@@ -421,11 +421,11 @@ pub(super) const ELASTIC: Operator = Operator {
             "elasticsearch.k8s.elastic.co/node-data",
             "elasticsearch.k8s.elastic.co/node-ingest",
         ]),
-        does: "lets one pod go as soon as the cluster's health is green",
+        does: "allows one eviction as soon as the cluster's health is green",
         unless: "the cluster does not become green, or has a single master, data or ingest node",
         advice: &[
             Advice::alone(
-                "add a second node of the single role, under spec.nodeSets of {kind}/{name}; or \
+                "add a second node of the single role, under spec.nodeSets of {kind}/{name}. Or \
                     accept the gap, with podDisruptionBudget: {} there",
                 "kubectl edit {argument}/{name} -n {namespace}",
             ),
@@ -434,7 +434,7 @@ pub(super) const ELASTIC: Operator = Operator {
                 "kubectl get {argument} {name} -n {namespace}",
             ),
             Advice::always(
-                "or go without the budget for the time of the drain",
+                "or switch off the PDB for the time of the drain",
                 r#"kubectl patch {argument} {name} -n {namespace} --type=merge -p {"spec":{"podDisruptionBudget":{}}}"#,
             ),
         ],

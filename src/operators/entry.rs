@@ -104,19 +104,19 @@ impl Recreation {
     /// What the operator does, after its name.
     pub(super) const fn told(self) -> &'static str {
         match self {
-            Self::Kubernetes => "makes it again",
-            Self::SameName => "makes it again under the same name, once the old pod is gone",
+            Self::Kubernetes => "recreates it",
+            Self::SameName => "recreates it under the same name, once the old pod is deleted",
             Self::AfterSwitchover => {
-                "lets another instance take over, and makes it again under the same name"
+                "lets another instance take over, and recreates it under the same name"
             }
             Self::NewName => "makes another pod in its place",
-            Self::SameNode => "makes it again on the same node at once, cordoned or not",
-            Self::AfterUncordon => "makes it again on the same node, after the uncordon",
+            Self::SameNode => "recreates it on the same node immediately, cordoned or not",
+            Self::AfterUncordon => "recreates it on the same node, after the uncordon",
             Self::WholeGroup => "makes its whole group again, the pods on other nodes too",
-            Self::Migrates => "moves it to another node first; if that fails, it stays",
-            Self::Perhaps => "makes it again only if it is set to",
-            Self::Never => "does not make it again",
-            Self::Unknown => "may make it again, or not",
+            Self::Migrates => "moves it to another node first. If that fails, it stays",
+            Self::Perhaps => "recreates it only if it is set to",
+            Self::Never => "does not recreate it",
+            Self::Unknown => "may recreate it, or not",
         }
     }
 }
@@ -203,7 +203,7 @@ impl Pods {
 
     /// A database: one instance leads, or there is only one.
     pub(super) const DATABASE: Self = Self {
-        loss: "the database has one instance less until it is back; if it led, writes wait until \
+        loss: "the database has one instance less until it is back. If it led, writes wait until \
             another one does",
         alone: "the database is down until its only instance is back",
         ..Self::STATEFUL

@@ -8,7 +8,7 @@ const KAFKA: Resource = Resource { group: "kafka.strimzi.io", kind: "Kafka", arg
 
 /// The annotation is looked at every two minutes.
 const RESTART: Advice = Advice::always(
-    "let Strimzi restart the broker: the node is cordoned, so elsewhere; it begins within 2 \
+    "let Strimzi restart the broker: the node is cordoned, so elsewhere. It begins within 2 \
         minutes",
     "kubectl annotate pod {pod} -n {namespace} strimzi.io/manual-rolling-update=true",
 );
@@ -48,7 +48,7 @@ pub(super) const STRIMZI: Operator = Operator {
         ],
         status: 500,
         unless: "the drain cleaner is older than 1.1, or set to STRIMZI_DENY_EVICTION=false",
-        does: "restarts the broker on another node; the same drain succeeds some minutes later",
+        does: "restarts the broker on another node. The same drain succeeds some minutes later",
     }),
     ..Operator::PLAIN
 };

@@ -27,7 +27,7 @@ const HOTPLUGGED_DISK: Pods = Pods {
     labels: &[("kubevirt.io", "hotplug-disk")],
     recreation: Recreation::NewName,
     advice: &[Advice::always(
-        "leave the pods of hot-plugged disks out of the drain: they go with their machine",
+        "leave the pods of hot-plugged disks out of the drain, as they move with their machine",
         "kubectl drain {node} --ignore-daemonsets --delete-emptydir-data \
             --pod-selector=kubevirt.io!=hotplug-disk",
     )],
@@ -60,7 +60,7 @@ pub(super) const KUBEVIRT: Operator = Operator {
         resources: &[MACHINE],
         name: "kubevirt-*",
         during: During::MakesRoom,
-        does: "migrates the machine to another node after the first refused eviction, and the old \
+        does: "migrates the machine to another node after the first rejected eviction, and the old \
             pod then ends",
         unless: "the machine cannot migrate, no other node fits, or the migration takes too long",
         advice: &[STOP],
@@ -98,7 +98,7 @@ pub(super) const LEADER_WORKER_SET: Operator = Operator {
             pods are back",
         replicas: Replicas::Scale,
         advice: &[Advice::alone(
-            "add a second group, which serves meanwhile",
+            "add a second group, which serves until then",
             "kubectl scale {argument}/{name} -n {namespace} --replicas=2",
         )],
         ..Pods::OWNED
@@ -120,12 +120,12 @@ pub(super) const KUBERAY: Operator = Operator {
             recreation: Recreation::NewName,
             loses_work: true,
             advice: &[Advice::always(
-                "before the drain, set gcsFaultToleranceOptions in {kind}/{name}; a RayJob starts \
+                "before the drain, set gcsFaultToleranceOptions in {kind}/{name}. A RayJob starts \
                     over on a new cluster with spec.backoffLimit",
                 "kubectl edit {argument}/{name} -n {namespace}",
             )],
             ..Pods::OWNED.losing(
-                "running jobs are lost; without GCS fault tolerance the new head \
+                "running jobs are lost. Without GCS fault tolerance the new head \
                 ends the workers, too",
             )
         },
@@ -142,9 +142,8 @@ pub(super) const VAULT: Operator = Operator {
     pods: &[Pods {
         labels: &[("app.kubernetes.io/name", "vault"), ("component", "server")],
         named: "app.kubernetes.io/instance",
-        ready_once: "it is unsealed, by hand or by an auto-unseal",
-        loss: "it comes back sealed, and is not Ready until it is unsealed, by hand or by an \
-            auto-unseal",
+        ready_once: "it is unsealed",
+        loss: "it restarts sealed",
         alone: "no secrets are served until it is back and unsealed, by hand or by an auto-unseal",
         advice: &[Advice::always(
             "unseal it when it is back, before the next node",
@@ -154,7 +153,7 @@ pub(super) const VAULT: Operator = Operator {
     }],
     budgets: &[Budget {
         selects: &[("app.kubernetes.io/name", "vault"), ("component", "server")],
-        does: "has a budget that allows none with 1 or 2 servers, and none while one is sealed",
+        does: "has a PDB that allows none with 1 or 2 servers, and none while one is sealed",
         unless: "there are fewer than 3 servers, or one is sealed",
         kept: true,
         advice: &[
@@ -224,12 +223,12 @@ pub(super) const VCLUSTER: Operator = Operator {
         named: "vcluster.loft.sh/managed-by",
         recreation: Recreation::Perhaps,
         advice: &[Advice::always(
-            "see in the virtual cluster who owns it: a pod without an owner there does not come \
-                back",
+            "see in the virtual cluster whether it has an owner. Without one it is not recreated",
             "kubectl describe pod {pod} -n {namespace}",
         )],
-        ..Pods::OWNED
-            .losing("its owner in the virtual cluster makes it again; without one it is gone")
+        ..Pods::OWNED.losing(
+            "its owner in the virtual cluster recreates it. Without one it is deleted permanently",
+        )
     }],
     ..Operator::PLAIN
 };
@@ -246,7 +245,9 @@ pub(super) const OLM: Operator = Operator {
             argument: "catalogsource",
         }],
         recreation: Recreation::NewName,
-        ..Pods::OWNED.losing("its catalog is away for a while; running operators go on")
+        ..Pods::OWNED.losing(
+            "its catalog is down until the pod is recreated. Running operators keep working",
+        )
     }],
     ..Operator::PLAIN
 };
@@ -277,7 +278,7 @@ pub(super) const GUARD: Operator = Operator {
         maker: Maker::Nobody,
         labels: &[("app", "guard")],
         recreation: Recreation::AfterUncordon,
-        ..Pods::OWNED.losing("nothing runs in it: it stands for a static pod in a budget")
+        ..Pods::OWNED.losing("nothing runs in it: it stands for a static pod in a PDB")
     }],
     ..Operator::PLAIN
 };

@@ -119,7 +119,7 @@ impl<'a> OperatorInfo<'a> {
                 format!("its {} {}", owner.kind, recreation.told())
             }
             (None, Some(owner)) => format!("{}/{} {}", owner.kind, owner.name, recreation.told()),
-            (None, None) => "nobody owns it".to_owned(),
+            (None, None) => "it has no owner".to_owned(),
         }
     }
 
@@ -159,7 +159,7 @@ impl<'a> OperatorInfo<'a> {
         let loss = match self.alone() {
             Some(false) => Pods::OWNED.loss,
             _ if self.recreation() == Recreation::Kubernetes => Pods::OWNED.alone,
-            _ => "nothing of it runs unless it comes back",
+            _ => "nothing of it runs unless it is recreated",
         };
         loss.to_owned()
     }
@@ -305,7 +305,7 @@ pub(super) fn applies(when: When, alone: Option<bool>) -> bool {
 fn taking(time: &str) -> String {
     match time {
         "" => String::new(),
-        time => format!("; that takes {time}"),
+        time => format!(". That takes {time}"),
     }
 }
 

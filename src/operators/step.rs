@@ -113,7 +113,8 @@ impl<'a> OwningResource<'a> {
         let count = format!("--replicas={replicas}");
         Step {
             text: format!(
-                "cordon the node, have {self} run {replicas} replicas, wait until all are Ready, then drain"
+                "cordon the node, have {self} run {replicas} replicas, wait until all are \
+                    Ready, then drain"
             ),
             command: ["kubectl", "scale", &resource, "-n", self.namespace, &count]
                 .map(str::to_owned)

@@ -19,7 +19,7 @@ pub(super) const LONGHORN: Operator = Operator {
             recreation: Recreation::AfterUncordon,
             ..Pods::OWNED.losing(
                 "volumes attached on its node stop, and those whose last healthy replica is \
-                    there are gone until the node is back",
+                    there are unavailable until the node is back",
             )
         },
         Pods {
@@ -44,7 +44,7 @@ pub(super) const LONGHORN: Operator = Operator {
                 or a pod that uses one cannot leave",
             advice: &[Advice::always(
                 "have the last replicas moved off the node first, which takes as long as copying \
-                    them; always-allow can lose data",
+                    them. always-allow can lose data",
                 r#"kubectl patch settings.longhorn.io node-drain-policy -n {namespace} --type=merge -p {"value":"block-for-eviction-if-contains-last-replica"}"#,
             )],
             ..Budget::PLAIN
@@ -87,8 +87,8 @@ const CEPH_CLUSTER: Resource =
 
 /// Rook leaves budgets that exist when it stops to manage them.
 const UNMANAGED: Advice = Advice::always(
-    "as a last resort, set disruptionManagement.managePodBudgets: false in {kind}/{name}; only \
-        then delete its budgets",
+    "as a last resort, set disruptionManagement.managePodBudgets: false in {kind}/{name}. Only \
+        then delete its PDBs",
     "kubectl edit {argument}/{name} -n {namespace}",
 );
 
@@ -114,7 +114,7 @@ pub(super) const ROOK: Operator = Operator {
         },
         Pods {
             labels: &[("app", "rook-ceph-mon")],
-            loss: "the quorum has one monitor less; Rook makes it elsewhere after 10 minutes, or \
+            loss: "the quorum has one monitor less. Rook makes it elsewhere after 10 minutes, or \
                 20 if its pod finds no node",
             alone: "the storage is down until its only monitor is back",
             ..ROOK_PODS

@@ -173,7 +173,7 @@ fn a_database_alone_and_among_others() {
         (Some(false), Recreation::AfterSwitchover, Vec::new())
     );
     assert!(
-        found.does().ends_with("that takes about a minute")
+        found.does().ends_with("That takes about a minute")
             && found.loss().contains("one instance less")
     );
     assert!(line(&found.one_more().unwrap()).ends_with("--replicas=3"));
@@ -250,7 +250,7 @@ fn what_kubernetes_tells_and_what_nobody_does() {
     for (name, loss) in [
         ("ring-0", "one pod less"),
         ("solo", "a single thing"),
-        ("one-0", "nothing of it runs unless it comes back"),
+        ("one-0", "nothing of it runs unless it is recreated"),
         ("task", "runs once (restartPolicy Never)"),
     ] {
         let found = info(&cluster, name);
@@ -258,7 +258,7 @@ fn what_kubernetes_tells_and_what_nobody_does() {
         assert!(found.loss().contains(loss), "{name}: {}", found.loss());
     }
     let ring = info(&cluster, "ring-0");
-    assert_eq!(ring.does(), "Ring/ring may make it again, or not");
+    assert_eq!(ring.does(), "Ring/ring may recreate it, or not");
     assert_eq!(line(&ring.steps()[0]), "kubectl describe ring.example.com/ring -n n");
     // Whether it can run more of them is for its operator to say.
     assert!(ring.one_more().is_none());

@@ -34,7 +34,7 @@ pub(super) const ARGO_WORKFLOWS: Operator = Operator {
         resources: &[WORKFLOW],
         recreation: Recreation::Perhaps,
         advice: &[Advice::always(
-            "wait for the workflow; or give its steps a retryStrategy with limit \"2\" and \
+            "wait for the workflow. Or give its steps a retryStrategy with limit \"2\" and \
                 retryPolicy Always, as the default does not count a deleted pod",
             "kubectl get {argument} {name} -n {namespace} --watch",
         )],
@@ -64,7 +64,7 @@ pub(super) const TEKTON: Operator = Operator {
             resources: &[Resource { group: "tekton.dev", kind: "TaskRun", argument: "taskrun" }],
             recreation: Recreation::Perhaps,
             advice: &[Advice::always(
-                "wait for the task; or give it retries in the pipeline",
+                "wait for the task. Or give it retries in the pipeline",
                 "kubectl get {argument} {name} -n {namespace} --watch",
             )],
             ..Pods::OWNED.losing("the task fails, and with it the pipeline")
@@ -148,7 +148,7 @@ pub(super) const SPARK: Operator = Operator {
             resources: &[SPARK_APPLICATION],
             recreation: Recreation::Perhaps,
             ..Pods::OWNED.losing(
-                "the whole application ends; its restartPolicy decides whether it starts over",
+                "the whole application ends. Its restartPolicy decides whether it starts over",
             )
         },
     ],
@@ -213,7 +213,7 @@ pub(super) const ACTIONS_RUNNERS: Operator = Operator {
         recreation: Recreation::NewName,
         advice: &[AFTER_THE_BUILDS],
         ..Pods::OWNED.losing(
-            "a job that it runs fails at GitHub, and nothing starts it again; an \
+            "a job that it runs fails at GitHub, and nothing starts it again. An \
             idle runner is replaced",
         )
     }],

@@ -277,7 +277,7 @@ pub fn no_install(release: Option<&str>, namespace: Option<&str>) -> Failure {
         |namespace| format!("in namespace {namespace}"),
     );
     Failure::unreadable(
-        format!("there is no GPUStack install{release} {place}"),
+        format!("there is no GPUStack installation{release} {place}"),
         Some(
             "add -A to look at every workload; or say where GPUStack is, with -n NAMESPACE and \
             --release NAME"
@@ -312,10 +312,10 @@ fn cannot_look(missing: &NotRead) -> Failure {
             )
         }
         Reason::Forbidden => {
-            "say where it is with -n NAMESPACE; the right to list deployments there is needed"
+            "say where it is with -n NAMESPACE; permission to list deployments there is needed"
                 .to_owned()
         }
         Reason::NotAsked | Reason::Failed(_) => "say where it is with -n NAMESPACE".to_owned(),
     };
-    Failure::unreadable(format!("cannot look for the GPUStack install: {missing}"), Some(hint))
+    Failure::unreadable(format!("cannot look for the GPUStack installation: {missing}"), Some(hint))
 }

@@ -20,7 +20,7 @@ use super::{nodes, reading};
 /// Arguments of `control-plane`.
 #[derive(Args, Clone, Debug)]
 pub struct ControlPlaneArgs {
-    /// Say what the reboot of these nodes, all at once, takes
+    /// Nodes to reboot together
     #[arg(value_name = "NODE")]
     pub nodes: Vec<String>,
 

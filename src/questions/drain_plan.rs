@@ -46,11 +46,11 @@ pub struct DrainPlanArgs {
     #[arg(short = 'l', long, value_name = "SELECTOR", value_parser = selector)]
     pub selector: Option<LabelSelector>,
 
-    /// How many nodes may be out at a time
-    #[arg(long, default_value_t = 1, value_parser = clap::builder::RangedU64ValueParser::<usize>::new().range(1..), value_name = "NUMBER")]
+    /// Drain up to this many together
+    #[arg(long, default_value_t = 1, value_parser = clap::builder::RangedU64ValueParser::<usize>::new().range(1..), value_name = "N")]
     pub max_unavailable: usize,
 
-    /// Predict another drainer: eks, gke, aks, cluster-api, karpenter, kured …
+    /// Predict another drainer: eks, gke, karpenter, …
     #[arg(long, value_parser = by::drainer(), ignore_case = true, hide_possible_values = true, value_name = "NAME")]
     pub by: Option<&'static Drainer>,
 
@@ -58,11 +58,13 @@ pub struct DrainPlanArgs {
     #[command(flatten)]
     pub drain: KubectlDrainFlags,
 
-    /// From which verdict on the exit code is 1
+    /// Exit 1 on at-risk, unsafe or never
     #[arg(long, value_parser = verdict(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
     pub fail_on: FailOn,
 
-    /// Ignore findings in the verdict: CODE or CODE=NAME, with commas
+    /// Ignore these findings in the verdict
+    ///
+    /// Separate several with commas.
     #[arg(long, value_name = "CODE[=NAME]", value_parser = accepted, value_delimiter = ',', help_heading = "Verdict")]
     pub accept: Vec<Accepted>,
 

@@ -51,7 +51,7 @@ pub struct DrainPreflightArgs {
     #[arg(value_name = "NODE")]
     pub nodes: Vec<String>,
 
-    /// Nodes with these labels
+    /// Select the nodes with these labels
     #[arg(short = 'l', long, value_name = "SELECTOR", value_parser = selector)]
     pub selector: Option<LabelSelector>,
 
@@ -59,15 +59,15 @@ pub struct DrainPreflightArgs {
     #[arg(long)]
     pub one_by_one: bool,
 
-    /// One row per node, each as if drained alone; default: all
+    /// Show one row per node, each as if drained alone
     #[arg(long, alias = "all", conflicts_with = "one_by_one")]
     pub each: bool,
 
-    /// Predict another drainer: eks, gke, aks, cluster-api, karpenter, kured …
+    /// Predict another drainer: eks, gke, karpenter, …
     #[arg(long, value_parser = by::drainer(), ignore_case = true, hide_possible_values = true, value_name = "NAME")]
     pub by: Option<&'static Drainer>,
 
-    /// Tell each namespace what restarts and what goes down
+    /// Show what goes down in each namespace
     #[arg(long, conflicts_with = "each")]
     pub by_namespace: bool,
 
@@ -75,12 +75,15 @@ pub struct DrainPreflightArgs {
     #[command(flatten)]
     pub drain: KubectlDrainFlags,
 
-    /// From which verdict on the exit code is 1; with `unsafe` every at-risk exits 0, possible
-    /// hangs included; with `new` all that --since knows
+    /// Exit 1 on at-risk, unsafe, new or never
+    ///
+    /// With `unsafe`, a drain that may hang exits 0.
     #[arg(long, value_enum, default_value_t = FailOn::AtRisk, value_name = "VERDICT", help_heading = "Verdict")]
     pub fail_on: FailOn,
 
-    /// Ignore findings in the verdict: CODE or CODE=NAME, with commas
+    /// Ignore these findings in the verdict
+    ///
+    /// Separate several with commas.
     #[arg(long, value_name = "CODE[=NAME]", value_parser = accepted, value_delimiter = ',', help_heading = "Verdict")]
     pub accept: Vec<Accepted>,
 

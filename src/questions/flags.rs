@@ -18,12 +18,11 @@ pub struct SourceFlags {
     #[arg(short, long = "filename", value_name = "FILE", value_hint = clap::ValueHint::AnyPath)]
     pub filename: Vec<PathBuf>,
 
-    /// The files are the whole cluster
+    /// Treat the files as the whole cluster
     #[arg(long, requires = "filename")]
     pub complete: bool,
 
-    /// Print the least rights that the command needs, as roles for kubectl apply, and do nothing
-    /// else
+    /// Print the RBAC roles that this command needs, and exit
     #[arg(long)]
     pub explain_rbac: bool,
 }
@@ -32,7 +31,9 @@ pub struct SourceFlags {
 #[derive(Args, Clone, Debug, Default)]
 #[command(next_help_heading = "Source")]
 pub struct WithFlags {
-    /// Assume a change: a manifest, or 'kubectl scale …'; repeatable
+    /// Assume a manifest or a kubectl command is applied
+    ///
+    /// You can repeat it.
     #[arg(long, value_name = "FILE|COMMAND", value_hint = clap::ValueHint::AnyPath)]
     pub with: Vec<String>,
 }
@@ -41,7 +42,7 @@ pub struct WithFlags {
 #[derive(Args, Clone, Debug, Default)]
 #[command(next_help_heading = "Source")]
 pub struct InstallFlags {
-    /// Helm release of the install, where there are several
+    /// Helm release of the installation, where there are several
     #[arg(long, value_name = "NAME")]
     pub release: Option<String>,
 }
@@ -50,7 +51,7 @@ pub struct InstallFlags {
 #[derive(Args, Clone, Debug)]
 #[command(next_help_heading = "Output")]
 pub struct OutputFlags {
-    /// Format
+    /// Print as wide, json, yaml, markdown, html, sh, …
     #[arg(short, long, value_enum, default_value_t = Format::Table, value_name = "FORMAT")]
     pub output: Format,
 
@@ -58,7 +59,7 @@ pub struct OutputFlags {
     #[arg(long)]
     pub no_headers: bool,
 
-    /// When to colour
+    /// When to use color
     #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN")]
     pub color: Color,
 
@@ -127,7 +128,7 @@ pub fn verdict() -> impl TypedValueParser<Value = FailOn> {
 #[derive(Args, Clone, Debug)]
 #[command(next_help_heading = "Every day")]
 pub struct RoutineFlags {
-    /// Say what is new and what is gone since FILE, which is what the same command printed with -o
+    /// Show what is new and what is resolved since FILE, which is what the same command printed with -o
     /// json, or a snapshot
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     pub since: Option<PathBuf>,
@@ -142,18 +143,20 @@ pub struct RoutineFlags {
 #[derive(Args, Clone, Debug)]
 #[command(
     after_help = "Exit codes: 0 answered (with --fail-on: nothing that bad found); 1 --fail-on \
-        was met; 2 usage; 3 unknown, no install, or the cluster or a file cannot be read."
+        was met; 2 usage; 3 unknown, no installation, or the cluster or a file cannot be read."
 )]
 pub struct ViewFlags {
     /// Watch for changes until you press Ctrl-C
     #[arg(short, long)]
     pub watch: bool,
 
-    /// Exit 1 from this verdict on
+    /// Exit 1 on at-risk, unsafe or never
     #[arg(long, value_parser = verdict(), value_name = "VERDICT", help_heading = "Verdict")]
     pub fail_on: Option<FailOn>,
 
-    /// Ignore findings in the verdict: CODE or CODE=NAME, with commas
+    /// Ignore these findings in the verdict
+    ///
+    /// Separate several with commas.
     #[arg(long, value_name = "CODE[=NAME]", value_parser = accepted, value_delimiter = ',', help_heading = "Verdict")]
     pub accept: Vec<Accepted>,
 

@@ -20,7 +20,7 @@ use super::rights::Rights;
 /// Arguments of `gpu`.
 #[derive(Args, Clone, Debug)]
 pub struct GpuArgs {
-    /// Show these nodes alone
+    /// Nodes to show
     #[arg(value_name = "NODE")]
     pub nodes: Vec<String>,
 

@@ -24,7 +24,7 @@ pub fn which(mut installs: Vec<Install<'_>>) -> Result<Install<'_>, Failure> {
     match chosen {
         Some(index) => Ok(installs.swap_remove(index)),
         None => Err(Failure::usage(
-            "there is more than one GPUStack install",
+            "there is more than one GPUStack installation",
             Some(format!("say which: {}", list.join(", or "))),
         )),
     }
@@ -42,7 +42,7 @@ fn choose(
     loop {
         write!(
             questions,
-            "There is more than one GPUStack install. Which (1 to {})? ",
+            "There is more than one GPUStack installation. Which (1 to {})? ",
             items.len()
         )
         .ok()?;

@@ -20,7 +20,7 @@ use super::rights::Rights;
 /// Arguments of `leases`.
 #[derive(Args, Clone, Debug)]
 pub struct LeasesArgs {
-    /// The leases of all namespaces, not only GPUStack's
+    /// Show all leases, not only GPUStack's
     #[arg(short = 'A', long, visible_alias = "all-namespaces")]
     pub all: bool,
 

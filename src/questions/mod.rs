@@ -72,18 +72,18 @@ questions! {
     DrainPreflight(drain_preflight::DrainPreflightArgs),
     /// Plan the order in which to drain nodes
     DrainPlan(drain_plan::DrainPlanArgs),
-    /// Say which drains are stuck now, why, and the way out
+    /// Show which drains hang now, why, and how to fix them
     Stuck(stuck::StuckArgs),
     /// Check whether GPUStack survives the loss of any one node
     Verify(verify::VerifyArgs),
     /// Show where replicas run, and what fails with a node
     Placement(placement::PlacementArgs),
-    /// Show what disruption budgets guard, and what they allow
+    /// Show what each PDB protects, and what it allows
     Pdb(pdb::PdbArgs),
     /// Show who holds each lease, and who could take over
     Leases(leases::LeasesArgs),
     /// Show whether etcd and the API survive the reboot of a node
     ControlPlane(control_plane::ControlPlaneArgs),
-    /// Show who uses accelerators, and what a lost node ends
+    /// Show which pods use accelerators, and where they fit
     Gpu(gpu::GpuArgs),
 }

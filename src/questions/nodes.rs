@@ -35,8 +35,8 @@ pub fn named(
                         files::capture_command(&files::MOST)
                     )),
                     Reason::Forbidden => Some(
-                        "the right to list nodes is needed: where a replacement lands cannot \
-                            be told without it"
+                        "permission to list nodes is needed: where a replacement fits is \
+                            unknown without it"
                             .to_owned(),
                     ),
                     Reason::NotAsked | Reason::Failed(_) => None,

@@ -25,8 +25,9 @@ pub fn note_daemon_sets(snapshot: &Snapshot, nodes: &[String], force: bool) {
     if let Some(minor) = minor().filter(|minor| *minor < TELLS_DAEMON_SETS) {
         let (namespace, name) = pod.key();
         let text = format!(
-            "note: the kubectl here is 1.{minor}, and refuses the node without --force: it looks for the DaemonSet of pod {namespace}/{name} in \
-             apps/v1; one from 1.{TELLS_DAEMON_SETS} on evicts the pod, as told here"
+            "note: the kubectl here is 1.{minor}, and refuses the node without --force: it \
+                looks for the DaemonSet of pod {namespace}/{name} in apps/v1; one from \
+                1.{TELLS_DAEMON_SETS} on evicts the pod, as predicted here"
         );
         crate::tell!("{}", harmless(&text, false));
     }

@@ -21,7 +21,7 @@ use super::rights::Rights;
 /// Arguments of `pdb`.
 #[derive(Args, Clone, Debug)]
 pub struct PdbArgs {
-    /// Every budget and workload of the cluster, not only those of GPUStack
+    /// Show all PDBs, not only GPUStack's
     #[arg(short = 'A', long, visible_alias = "all-namespaces")]
     pub all: bool,
 

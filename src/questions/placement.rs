@@ -21,7 +21,7 @@ use super::rights::Rights;
 /// Arguments of `placement`.
 #[derive(Args, Clone, Debug)]
 pub struct PlacementArgs {
-    /// Every workload of the cluster, not only GPUStack's
+    /// Show all workloads, not only GPUStack's
     #[arg(short = 'A', long, visible_alias = "all-namespaces")]
     pub all: bool,
 

@@ -166,8 +166,8 @@ fn write(
     if !rights.tries.is_empty() {
         writeln!(
             out,
-            "# What is not a list is sent with dryRun=All alone, and not stored. The right itself \
-                allows more."
+            "# What is not a list is sent with dryRun=All alone, and not stored. The \
+                permission itself allows more."
         )?;
     }
     for (index, role) in roles.iter().enumerate() {

@@ -24,7 +24,9 @@ use super::{reading, rights};
         usage; 3 the cluster or a file cannot be read, or FILE cannot be written."
 )]
 pub struct SnapshotArgs {
-    /// Write to this file instead of standard output: whole or not at all, for its owner alone
+    /// Write to this file instead of standard output
+    ///
+    /// It is written whole or not at all, and only its owner can read it.
     #[arg(short = 'O', long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     pub output_file: Option<PathBuf>,
 

@@ -21,6 +21,8 @@ use super::rights::Rights;
 /// Arguments of `verify`.
 #[derive(Args, Clone, Debug)]
 #[command(
+    after_help = "Exit codes: 0 safe; 1 at-risk or unsafe (see --fail-on); 2 usage; 3 unknown, or \
+        the cluster or a file cannot be read.",
     mut_arg("fail_on", |arg| arg.value_parser(value_parser!(FailOn))),
     mut_arg("since", |arg| arg.conflicts_with("watch")),
     mut_arg("metrics_to", |arg| arg.conflicts_with("watch")),

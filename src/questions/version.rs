@@ -19,11 +19,11 @@ use super::output;
 /// Arguments of `version`.
 #[derive(Args, Clone, Debug)]
 pub struct VersionArgs {
-    /// Only this tool's version: contact no cluster
+    /// Print only this tool's version
     #[arg(long)]
     pub client: bool,
 
-    /// Format
+    /// Print as json or yaml
     #[arg(short, long, value_enum, value_name = "FORMAT")]
     pub output: Option<VersionFormat>,
 }

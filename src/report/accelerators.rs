@@ -8,7 +8,7 @@ use super::page::Page;
 use super::style::Tint;
 use super::table::{Cell, Table};
 use super::view;
-use super::words::{counted, some_of};
+use super::words::some_of;
 
 /// What `gpu` prints.
 pub type AcceleratorStatus = view::View<Accelerators>;
@@ -75,10 +75,19 @@ impl view::Rows for Accelerators {
     fn good(doc: &AcceleratorStatus) -> String {
         match doc.nodes.len() {
             0 => "No node advertises GPUs or other accelerators".to_owned(),
-            nodes => format!(
-                "Every pod with accelerators on one of the {} fits on another node",
-                counted(nodes, "node")
-            ),
+            _ if doc.nodes.iter().all(|node| node.workloads.is_empty()) => {
+                "No pod requests accelerators".to_owned()
+            }
+            _ if doc
+                .nodes
+                .iter()
+                .flat_map(|node| &node.workloads)
+                .all(|found| found.room_elsewhere == "yes") =>
+            {
+                "Every pod with accelerators fits on another node".to_owned()
+            }
+            _ => "Some pods with accelerators may not move to another node (see FITS ELSEWHERE)"
+                .to_owned(),
         }
     }
 

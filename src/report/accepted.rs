@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::findings::finding::{Finding, Severity, Verdict};
 
-use super::page::{Report, TO_DO};
+use super::page::{RESULT, Report, TO_DO};
 use super::words::{NAMED, some_of};
 
 /// The findings that would count, had the caller not accepted them.
@@ -26,7 +26,10 @@ pub fn reminder(findings: &[Finding]) -> Option<String> {
         accepted(findings).map(|finding| finding.code.as_str().to_owned()).collect();
     codes.dedup();
     (!codes.is_empty()).then(|| {
-        format!("you accepted {}, and it still happens (see below).", some_of(&codes, NAMED))
+        format!(
+            "nothing, as you accepted {}. It still happens (see below).",
+            some_of(&codes, NAMED)
+        )
     })
 }
 
@@ -55,11 +58,11 @@ impl<'a, D: Report> Answer<'a, D> {
         let page = document.page(false);
         let headline = page.headline().map(|headline| Said {
             text: headline.text.clone(),
-            todo: headline
-                .notes
-                .iter()
-                .find(|note| note.label == TO_DO)
-                .map(|note| note.text.clone()),
+            todo: headline.notes.iter().find(|note| note.label == TO_DO).map(|note| {
+                let result = headline.notes.iter().filter(|note| note.label == RESULT);
+                result
+                    .fold(note.text.clone(), |text, note| format!("{text} {RESULT}: {}", note.text))
+            }),
         });
         Self { document, headline, accepted }
     }

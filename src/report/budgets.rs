@@ -82,7 +82,7 @@ pub struct PodBudgets {
 }
 
 impl view::Rows for Budgets {
-    const TITLE: &str = "Disruption budgets";
+    const TITLE: &str = "PDBs";
 
     fn good(doc: &BudgetStatus) -> String {
         let guarding: Vec<&BudgetRow> =
@@ -90,18 +90,21 @@ impl view::Rows for Budgets {
         let open = guarding.iter().filter(|budget| budget.allowed_now > 0).count();
         match (doc.budgets.len(), guarding.len()) {
             (0, _) => {
-                "There is no PDB, so a drain may evict all pods of a workload at once".to_owned()
+                "There is no PDB, so a drain may evict all pods of a workload together".to_owned()
             }
+            (_, 0) => "No PDB selects a pod".to_owned(),
             (_, all) if open == all => "Every PDB allows an eviction now".to_owned(),
             (_, all) => format!(
-                "{open} of {all} PDBs allow an eviction now; the others do when all their pods are Ready"
+                "No eviction is allowed by {} of {} until more pods are Ready",
+                all - open,
+                counted(all, "PDB")
             ),
         }
     }
 
     fn show(doc: &BudgetStatus, page: &mut Page, wide: bool) {
-        page.section("Budgets", [budgets(doc, wide).into()]);
-        page.section("Without a budget", [without(doc).into()]);
+        page.section("PDBs", [budgets(doc, wide).into()]);
+        page.section("Without a PDB", [without(doc).into()]);
         if wide {
             page.section("Pods", [pods(doc).into()]);
         }

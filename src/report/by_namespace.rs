@@ -6,7 +6,6 @@ use crate::findings::codes::Code;
 use crate::findings::finding::{Finding, Severity};
 
 use super::document::{DrainPreflight, EvictionRow, ServedKind, Until, WorkloadLoss};
-use super::downtime;
 use super::page::{Block, Headline, Page, Prose, Report};
 use super::words::{self, NAMED, counted, sentence, some_of};
 
@@ -53,9 +52,9 @@ pub fn page(doc: &DrainPreflight) -> Page {
 /// What the rest says nothing of: that there is a better way.
 fn way_out(doc: &DrainPreflight) -> Option<Prose> {
     let way = doc.ways.first().filter(|way| !way.before.is_empty())?;
-    let down = downtime::in_short(&way.downtime);
+    let down = super::ways::result(way);
     let command = format!("drain-preflight {}", doc.nodes.join(" "));
-    Some(Prose::text(format!("With the way out that {command} prints, {down}. Without it:")))
+    Some(Prose::text(format!("With the way out that {command} prints, {down} Without it:")))
 }
 
 /// What the API server does not do meanwhile, whoever asks.
@@ -78,7 +77,7 @@ fn everybody(doc: &DrainPreflight) -> Vec<Prose> {
         format!("The API server rejects some requests {until}: {}.", some_of(&what, NAMED))
     });
     let text = text.collect::<Vec<_>>().join(" ");
-    Vec::from_iter((!text.is_empty()).then(|| Prose::labelled("Everybody", text)))
+    Vec::from_iter((!text.is_empty()).then(|| Prose::labelled("All namespaces", text)))
 }
 
 /// What pauses in a namespace and until when, what starts over, and which budget is in the way.

@@ -55,7 +55,7 @@ impl<D: Report> Report for Compared<'_, D> {
         if new.len() > 1 {
             page.section("New", lines("new", new.iter().map(came).collect()));
         }
-        page.section("Gone", lines("gone", gone.iter().map(went).collect()));
+        page.section("Resolved", lines("resolved", gone.iter().map(went).collect()));
         page.findings(self.new_findings(), &said, wide);
         if wide {
             whole.sections.retain(|section| section.heading != "Findings");
@@ -92,8 +92,8 @@ fn since(changes: &Changes) -> String {
     };
     match changes.gone.len() {
         0 => format!("{since}."),
-        1 => format!("{since}. 1 finding is gone."),
-        gone => format!("{since}. {gone} findings are gone."),
+        1 => format!("{since}. 1 finding is resolved."),
+        gone => format!("{since}. {gone} findings are resolved."),
     }
 }
 

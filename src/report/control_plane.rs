@@ -79,8 +79,7 @@ impl Reboot {
     /// A line about it.
     pub fn line(&self) -> Option<Prose> {
         let text = self.text().filter(|_| self.verdict != Verdict::Safe)?;
-        let text = format!("{}: {}", self.verdict.as_str(), sentence(text));
-        Some(Prose::labelled("Reboot, after the drain", text))
+        Some(Prose::labelled("If you reboot", sentence(text)))
     }
 }
 
@@ -108,12 +107,7 @@ impl view::Rows for Members {
             let state = |state: &'static str| {
                 Cell::new(state).tinted((state == "down").then_some(Tint::Bad))
             };
-            let tint = match node.reboot.verdict {
-                Verdict::Safe => None,
-                Verdict::AtRisk => Some(Tint::Risk),
-                Verdict::Unknown => Some(Tint::Unknown),
-                Verdict::Unsafe => Some(Tint::Bad),
-            };
+            let tint = Some(Tint::of(node.reboot.verdict, false));
             let reboot = node.reboot.text().unwrap_or("the control plane keeps working");
             table.push(
                 vec![

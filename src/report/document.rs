@@ -328,6 +328,18 @@ impl Span {
     }
 }
 
+/// `3`, or `1 to 4`.
+impl std::fmt::Display for Span {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let Self { least, most } = self;
+        if least == most {
+            write!(formatter, "{most}")
+        } else {
+            write!(formatter, "{least} to {most}")
+        }
+    }
+}
+
 /// A workload that loses Ready pods, for a while or for longer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -342,6 +354,9 @@ pub struct WorkloadLoss {
     pub wanted: i64,
     /// The fewest at any moment.
     pub lowest: i64,
+    /// Whether every outcome has a moment without a Ready pod.
+    #[serde(skip)]
+    pub always_down: bool,
     /// Those once the drain stands still, before the uncordon.
     pub after: Span,
     /// Those once the nodes are uncordoned.
@@ -447,6 +462,7 @@ pub struct FewerReplicas {
     pub name: String,
     /// How many, and until when; without its end.
     pub said: String,
+    pub certain: bool,
 }
 
 impl Serialize for FewerReplicas {
@@ -467,6 +483,8 @@ impl Way {
             downtime: Vec::new(),
             fewer_replicas: Vec::new(),
             steps: Vec::new(),
+            remarks: Vec::new(),
+            as_it_is: false,
             needs_nodes: false,
             in_two_parts: false,
             dry_run: false,
@@ -494,6 +512,12 @@ pub struct Way {
     /// What the commands do, a few words each.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub steps: Vec<String>,
+    /// What else it costs, a clause each.
+    #[serde(skip)]
+    pub remarks: Vec<String>,
+    /// Whether it is the drain that was asked about, as no change helps.
+    #[serde(skip)]
+    pub as_it_is: bool,
     /// Whether what was changed can be put back only once the nodes are uncordoned.
     #[serde(skip)]
     pub needs_nodes: bool,

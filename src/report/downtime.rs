@@ -1,9 +1,11 @@
 //! What goes down in a drain, and until when.
 
+use std::cmp::Reverse;
+
 use serde::{Serialize, Serializer};
 
 use super::document::{Span, WorkloadLoss};
-use super::words::{NAMED, counted, some_in_words, some_of};
+use super::words::{NAMED, agreeing, counted, some_in_words};
 
 /// For how long something is down, the shortest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,6 +25,8 @@ pub enum Fate {
     Fails,
     /// A workload has no Ready pod.
     NoReadyPod,
+    /// The same in some outcomes.
+    MayHaveNoReadyPod,
     /// A model.
     NoAnswer,
     /// A webhook or an API that has no ready endpoint, as the workload behind it is down.
@@ -40,14 +44,16 @@ pub enum Fate {
 }
 
 impl Fate {
-    const fn as_str(self) -> &'static str {
+    const fn said_of(self, count: usize) -> &'static str {
         match self {
             Self::Fails => "fails",
-            Self::NoReadyPod => "has no Ready pod",
-            Self::NoAnswer | Self::NoEndpoint => "does not answer",
-            Self::Lost => "is lost: nothing recreates it",
+            Self::NoReadyPod => agreeing(count, "has no Ready pod", "have no Ready pod"),
+            Self::MayHaveNoReadyPod => "may have no Ready pod",
+            Self::NoAnswer => agreeing(count, "does not answer", "do not answer"),
+            Self::NoEndpoint => agreeing(count, "has no ready endpoint", "have no ready endpoint"),
+            Self::Lost => agreeing(count, "is deleted permanently", "are deleted permanently"),
             Self::MayBeLost => "may not be recreated",
-            Self::Interrupted => "is interrupted",
+            Self::Interrupted => agreeing(count, "is interrupted", "are interrupted"),
             Self::StaysTerminating => "stays Terminating",
             Self::StayTerminating => "stay Terminating",
         }
@@ -79,18 +85,21 @@ impl Downtime {
             Span { least: 0, .. } if loss.gated => {
                 (Length::UntilUncordoned, "until Kueue admits a replacement")
             }
-            Span { most: 0, .. } => (Length::UntilUncordoned, "until you uncordon the node"),
-            Span { least: 0, .. } => (
+            Span { least: 0, .. } if loss.after_uncordon.least == 0 => {
+                (Length::UntilUncordoned, "until you uncordon the node, or even longer")
+            }
+            Span { least: 0, most: 1.. } if loss.always_down => (
                 Length::UntilUncordoned,
-                "until a replacement is Ready, or until you uncordon the node",
+                "until a replacement is Ready, at worst until you uncordon the node",
             ),
+            Span { least: 0, .. } => (Length::UntilUncordoned, "until you uncordon the node"),
             _ => (Length::UntilReplaced, "until a replacement is Ready"),
         };
         Self {
             length,
             what: format!("{} {} ({})", loss.kind.to_lowercase(), loss.name, loss.namespace),
             name: loss.name.clone(),
-            fate: Fate::NoReadyPod,
+            fate: if loss.always_down { Fate::NoReadyPod } else { Fate::MayHaveNoReadyPod },
             until: until.to_owned(),
         }
     }
@@ -106,11 +115,6 @@ impl Downtime {
         let fate = if pods == 1 { Fate::StaysTerminating } else { Fate::StayTerminating };
         let (name, until) = (counted(pods, "pod"), String::new());
         Self { length: Length::UntilUncordoned, what, name, fate, until }
-    }
-
-    /// Whether it is pods that kubectl leaves Terminating.
-    pub fn is_left(&self) -> bool {
-        matches!(self.fate, Fate::StaysTerminating | Fate::StayTerminating)
     }
 
     /// Whether it follows from the loss of a workload.
@@ -132,7 +136,7 @@ impl Downtime {
 
 impl std::fmt::Display for Downtime {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(formatter, "{} {}", self.what, self.fate.as_str())?;
+        write!(formatter, "{} {}", self.what, self.fate.said_of(1))?;
         if self.until.is_empty() { Ok(()) } else { write!(formatter, " {}", self.until) }
     }
 }
@@ -143,84 +147,55 @@ impl Serialize for Downtime {
     }
 }
 
-/// What goes down, in a sentence without its end.
-pub fn in_short(all: &[Downtime]) -> String {
-    let (follow, mut told): (Vec<&Downtime>, Vec<&Downtime>) =
-        all.iter().partition(|down| down.fate == Fate::NoEndpoint);
-    let follows = match told.len() {
-        _ if follow.is_empty() => "",
-        0 => "",
-        1 => ", and its webhooks and APIs do not answer",
-        _ => ", and their webhooks and APIs do not answer",
-    };
-    if told.is_empty() {
-        told = follow;
-    }
-    // What fails concerns everybody.
-    told.sort_by_key(|down| down.fate != Fate::Fails);
-    if let [one] = told.as_slice() {
-        return format!("{one}{follows}");
-    }
-    let (lost, back): (Vec<&Downtime>, Vec<&Downtime>) =
-        told.into_iter().partition(|down| down.length == Length::ForGood);
-    let mut parts = Vec::new();
-    if !lost.is_empty() {
-        let verb = if lost.len() == 1 { "does not come back" } else { "do not come back" };
-        parts.push(format!("{} {verb}", names(&lost)));
-    }
+/// What goes down, a clause for all that share their fate and its length; the worst first.
+pub fn clauses<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<String> {
     let mut groups: Vec<Vec<&Downtime>> = Vec::new();
-    for down in back {
-        match groups.iter_mut().find(|group| group[0].until == down.until) {
+    for down in all {
+        match groups
+            .iter_mut()
+            .find(|group| (group[0].fate, &group[0].until) == (down.fate, &down.until))
+        {
             Some(group) => group.push(down),
             None => groups.push(vec![down]),
         }
     }
-    // Those that are down longest first; more than two groups are told together.
-    groups.sort_by_key(|group| std::cmp::Reverse(group[0].length));
-    if groups.len() > 2 {
-        let all: Vec<&Downtime> = groups.concat();
-        parts.push(format!("{} go down, some {}", names(&all), all[0].until));
-    } else {
-        parts.extend(groups.iter().map(|group| {
-            let verb = if group.len() == 1 { "goes down" } else { "go down" };
-            format!("{} {verb} {}", names(group), group[0].until).trim_end().to_owned()
-        }));
-    }
-    match parts.is_empty() {
-        true => "nothing goes down".to_owned(),
-        false => format!("{}{follows}", parts.join(", and ")),
-    }
-}
-
-fn names(all: &[&Downtime]) -> String {
-    let mut names: Vec<String> = all.iter().map(|down| down.name.clone()).collect();
-    names.dedup();
-    some_in_words(&names, NAMED)
-}
-
-/// What goes down, a line each: what is down for as long stands together.
-pub fn in_lines(all: &[Downtime], wide: bool) -> Vec<String> {
-    if wide {
-        return all.iter().map(Downtime::to_string).collect();
-    }
-    let mut groups: Vec<(&Downtime, Vec<String>)> = Vec::new();
-    for down in all {
-        let alike = |(known, _): &&mut (&Downtime, Vec<String>)| {
-            known.until == down.until && (known.fate == down.fate || !down.until.is_empty())
+    // That no pod can be created concerns every team.
+    groups.sort_by_key(|group| {
+        (group[0].fate != Fate::Fails, group[0].follows(), Reverse(group[0].length))
+    });
+    let (shown, rest) = groups.split_at(groups.len().min(NAMED));
+    let mut before = "";
+    let mut clauses = Vec::new();
+    for group in shown {
+        let (names, Downtime { fate, until, .. }) = (names(group), group[0]);
+        let who = match fate {
+            Fate::NoEndpoint if names.len() > 1 => format!("{} webhooks or APIs", names.len()),
+            _ => some_in_words(&names, NAMED),
         };
-        match groups.iter_mut().find(alike) {
-            Some((_, whats)) => whats.push(down.what.clone()),
-            None => groups.push((down, vec![down.what.clone()])),
+        let when = if until == before && group[0].length != Length::ForGood && !until.is_empty() {
+            "until then"
+        } else {
+            until
+        };
+        clauses.push(format!("{who} {} {when}", fate.said_of(names.len())).trim_end().to_owned());
+        before = until;
+    }
+    clauses
+        .extend((!rest.is_empty()).then(|| format!("-o wide shows {} more", rest.concat().len())));
+    clauses
+}
+
+/// Each once; in full where two have the same name.
+fn names(all: &[&Downtime]) -> Vec<String> {
+    let mut names: Vec<String> = Vec::new();
+    for down in all {
+        let twin = all.iter().any(|other| other.name == down.name && other.what != down.what);
+        let name = if twin && down.fate != Fate::Fails { &down.what } else { &down.name };
+        if !names.contains(name) {
+            names.push(name.clone());
         }
     }
-    let line = |(first, whats): (&Downtime, Vec<String>)| match whats.len() {
-        1 => first.to_string(),
-        _ if first.until.is_empty() => {
-            format!("{}: {}", some_of(&whats, NAMED), first.fate.as_str())
-        }
-        _ => format!("{}: down {}", some_of(&whats, NAMED), first.until),
-    };
-    groups.into_iter().map(line).collect()
+    names
 }
 
 #[cfg(test)]
@@ -238,26 +213,26 @@ mod tests {
         let api = down("api", Fate::NoReadyPod, Length::UntilReplaced, "until another is Ready");
         let pods = down("pod creation", Fate::Fails, Length::UntilUncordoned, "until the uncordon");
         let hook = down("webhook", Fate::NoEndpoint, Length::UntilUncordoned, "until the uncordon");
-        let model = down("model", Fate::NoAnswer, Length::UntilReplaced, "until it is loaded");
+        let db = down("db", Fate::NoReadyPod, Length::UntilUncordoned, "until the uncordon");
         let tool = down("tool", Fate::Lost, Length::ForGood, "");
         for (all, said) in [
-            (vec![], "nothing goes down"),
-            (vec![&hook], "thing webhook does not answer until the uncordon"),
+            (vec![], ""),
+            (vec![&web, &db], "web and db have no Ready pod until the uncordon"),
             (
-                vec![&web, &hook],
-                "thing web has no Ready pod until the uncordon, and its webhooks and APIs do not \
-                    answer",
+                vec![&hook, &web],
+                "web has no Ready pod until the uncordon|webhook has no ready endpoint until then",
             ),
-            (vec![&web, &pods], "pod creation and web go down until the uncordon"),
             (
-                vec![&api, &web],
-                "web goes down until the uncordon, and api goes down until another is Ready",
+                vec![&api, &tool],
+                "tool is deleted permanently|api has no Ready pod until another is Ready",
             ),
-            (vec![&api, &web, &model], "web, api and model go down, some until the uncordon"),
-            (vec![&tool, &web], "tool does not come back, and web goes down until the uncordon"),
+            (
+                vec![&api, &web, &tool, &pods],
+                "pod creation fails until the uncordon|tool is deleted permanently|\
+                    web has no Ready pod until the uncordon|-o wide shows 1 more",
+            ),
         ] {
-            let all: Vec<Downtime> = all.into_iter().cloned().collect();
-            assert_eq!(in_short(&all), said);
+            assert_eq!(clauses(all).join("|"), said);
         }
     }
 }

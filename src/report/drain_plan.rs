@@ -5,16 +5,15 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use crate::findings::codes::Code;
-use crate::findings::finding::{Finding, NotAssessed, ObjectRef, Remedy, Verdict};
+use crate::findings::finding::{Finding, Helps, NotAssessed, ObjectRef, Remedy, Verdict};
 
 use super::document::{Header, Span, Way};
-use super::downtime;
-use super::page::{self, Block, Headline, Page, Prose, Report, TO_DO};
+use super::page::{self, Block, Headline, Page, Prose, RESULT, Report, TO_DO};
 use super::run::OtherDrainer;
 use super::style::Tint;
 use super::table::{Cell, Table};
 use super::ways;
-use super::words::{NAMED, counted, object, sentence, some_of};
+use super::words::{NAMED, agreeing, counted, counts, sentence, sentences, some_in_words, some_of};
 
 /// What `drain-plan` prints.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -166,7 +165,9 @@ const APART: usize = 5;
 impl Report for DrainPlan {
     fn page(&self, wide: bool) -> Page {
         let mut page = Page::new("Drain plan");
-        page.section("", [headline(self).into()]);
+        let headline = headline(self);
+        let said = headline.text.clone();
+        page.section("", [headline.into()]);
         page.section("Steps", [steps(self).into()]);
         let tasks =
             self.steps.iter().flat_map(|step| {
@@ -187,26 +188,28 @@ impl Report for DrainPlan {
         page.section("To tick", [Block::Ticket(tasks.collect())]);
         let mut blocked = Table::new(&["BLOCKED", "WHY"], 1);
         let mut commands: BTreeMap<&String, Vec<String>> = BTreeMap::new();
-        for node in &self.blocked {
-            let why = match &node.object {
-                Some(about) => format!("{}: {}", object(about), node.why),
-                None => node.why.clone(),
-            };
-            let fix = match &node.remedy.command {
-                Some(command) => {
-                    commands.entry(command).or_default().push(node.node.clone());
-                    format!("fix: {} (below)", node.remedy.text.trim_end_matches(':'))
-                }
-                None => format!("fix: {}", node.remedy.text),
-            };
+        for (place, node) in self.blocked.iter().enumerate() {
+            if let Some(command) = &node.remedy.command {
+                commands.entry(command).or_default().push(node.node.clone());
+            }
+            // The fix of the first is what to do.
+            let earlier = self.blocked[..place].iter().find(|other| other.why == node.why);
+            let why = earlier
+                .map_or_else(|| node.why.clone(), |other| format!("the same as {}", other.node));
+            let new = place > 0
+                && earlier.is_none()
+                && self.blocked[..place].iter().all(|other| other.remedy != node.remedy);
+            let result = node.ways.first().map(|way| format!(" {RESULT}: {}", ways::result(way)));
+            let fix =
+                new.then(|| format!("fix: {}{}", node.remedy.to_do(), result.unwrap_or_default()));
             blocked.push(
                 vec![Cell::new(&node.node).tinted(Some(Tint::Bad)), Cell::new(why)],
-                vec![fix],
+                Vec::from_iter(fix),
             );
         }
         page.section("Blocked", [blocked.into()]);
         let fixes = commands.into_iter().map(|(command, nodes)| Block::Command {
-            label: format!("Fix for {}", some_of(&nodes, NAMED)),
+            label: format!("For {}", some_of(&nodes, NAMED)),
             command: command.clone(),
         });
         page.section("Fixes", fixes);
@@ -226,9 +229,27 @@ impl Report for DrainPlan {
         let more = more.map(|more| Prose::labelled("Not together", more).into());
         page.section("Not together", apart.chain(more));
         let bad = |finding: &&Finding| {
-            wide || !self.blocked.iter().any(|node| node.object.as_ref() == Some(&finding.object))
+            wide || !self.blocked.iter().any(|node| {
+                node.object.as_ref() == Some(&finding.object)
+                    || finding.node.as_ref() == Some(&node.node)
+            })
         };
-        page.findings(self.findings.iter().filter(bad), "", wide);
+        let mut findings = Vec::from_iter(self.findings.iter().filter(bad).cloned());
+        // Each step ends with its uncordon anyway.
+        for remedy in findings.iter_mut().map(|finding| &mut finding.remedy) {
+            if remedy.helps == Helps::After
+                && remedy.command.is_some()
+                && let Some(instead) = remedy.instead.take()
+            {
+                *remedy = Remedy::new(instead);
+            }
+        }
+        page.findings(&findings, &said, wide);
+        let unread =
+            Finding::deciding(&self.findings).filter(|worst| worst.code == Code::NotAssessed);
+        if let Some(unread) = unread.filter(|_| !wide && self.blocked.is_empty()) {
+            page.fix_on_top(&unread.remedy);
+        }
         page.not_assessed(&self.not_assessed);
         page.assumed(&self.header.assumed);
         page
@@ -251,7 +272,7 @@ impl Report for DrainPlan {
 
 fn way_out(node: &str, way: &Way) -> Vec<Block> {
     let mut blocks = vec![Prose::text(format!("To drain {node}:")).into()];
-    blocks.extend(ways::goes_down(way, false));
+
     blocks.extend(way.before.iter().chain([&way.drain_command]).map(ways::command));
     if !way.after.is_empty() {
         blocks.push(Prose::text(format!("After the work on {node}:")).into());
@@ -265,59 +286,48 @@ fn headline(doc: &DrainPlan) -> Headline {
     let planned: usize = doc.steps.iter().map(|step| step.nodes.len()).sum();
     let all = planned + doc.blocked.len();
     let blocked: Vec<String> = doc.blocked.iter().map(|node| node.node.clone()).collect();
-    let never = match blocked.as_slice() {
-        [] => String::new(),
-        [only] => format!("; {only} does not drain as it is"),
-        some => format!("; {} do not drain as they are", some_of(some, NAMED)),
-    };
-    let nodes = if blocked.is_empty() {
-        counted(all, "node")
-    } else {
-        format!("{planned} of {}", counted(all, "node"))
-    };
+    let steps = counted(doc.steps.len(), "step");
+    let drain = agreeing(planned, "drains", "drain");
+    let mut said = vec![match blocked.as_slice() {
+        [] => format!("{} {drain} in {steps}", counted(all, "node")),
+        _ if planned == 0 => "No node can be drained now".to_owned(),
+        some => format!(
+            "{} cannot be drained now. {planned} of {all} nodes {drain} in {steps}",
+            some_in_words(some, NAMED)
+        ),
+    }];
     // As the columns count them.
     let evictions: usize = doc.steps.iter().map(|step| step.evictions).sum();
     let leaders: usize = doc.steps.iter().map(|step| step.leaders.len()).sum();
-    let moves = format!(
-        "{} and {} in total.",
-        counted(evictions, "eviction"),
-        counted(leaders, "leader change")
-    );
-    let holds = doc.header.provided.as_ref().map(|provided| provided.conditions());
-    let holds = holds.map(|what| format!(" This holds provided that {what}."));
     let loads: usize = doc.steps.iter().map(|step| step.model_loads).sum();
-    let moves = match loads {
-        0 => moves,
-        loads => format!("{moves} Model loads with a reboot each: {loads}."),
-    };
+    let totals =
+        counts(&[(evictions, "eviction"), (leaders, "leader change"), (loads, "model load")]);
+    said[0].extend(totals.map(|totals| format!(", with {totals}")));
+    let worst = Finding::deciding(&doc.findings).filter(|_| blocked.is_empty());
+    said.extend(match &doc.header.provided {
+        Some(provided) => Some(format!("This holds provided that {}", provided.conditions())),
+        None => worst.map(|worst| format!("But {}", worst.message)),
+    });
+    let result = doc.blocked.first().and_then(|node| node.ways.first()).map(ways::result);
     let unread = doc.findings.iter().find(|finding| finding.code == Code::NotAssessed);
     let todo = match doc.blocked.first() {
-        Some(node) => {
-            let text = node.remedy.text.trim_end_matches([':', '.']);
-            match node.ways.first() {
-                None => format!("{text} (for {})", node.node),
-                Some(way) => format!("{text}; {}", downtime::in_short(&way.downtime)),
-            }
-        }
+        Some(node) => node.remedy.to_do(),
         None if doc.steps.iter().any(|step| step.verdict == Verdict::Unsafe) => {
             "fix the unsafe steps first (below). The script from -o sh stops before them".to_owned()
         }
-        None if doc.verdict == Verdict::Unknown => {
-            let text = unread.map_or("see what was not assessed", |finding| finding.remedy.alone());
-            format!("{text} (fix below)")
-        }
+        None if doc.verdict == Verdict::Unknown => unread.map_or_else(
+            || "see what was not checked".to_owned(),
+            |finding| finding.remedy.to_do(),
+        ),
         None => "follow the steps below. -o sh prints them as a script, -o markdown as a checklist"
             .to_owned(),
     };
     Headline {
         verdict: doc.verdict,
         accepted: super::accepted::accepted(&doc.findings).next().is_some(),
-        text: format!(
-            "{nodes} in {}{never}. {moves}{}",
-            counted(doc.steps.len(), "step"),
-            holds.unwrap_or_default()
-        ),
+        text: sentences(&said),
         notes: std::iter::once(Prose::labelled(TO_DO, sentence(&todo)))
+            .chain(result.map(|result| Prose::labelled(RESULT, result)))
             .chain(page::origin(&doc.header, false).map(Prose::text))
             .chain(OtherDrainer::notes(&doc.other_drainers))
             .collect(),
@@ -327,23 +337,13 @@ fn headline(doc: &DrainPlan) -> Headline {
 fn steps(doc: &DrainPlan) -> Table {
     let mut table = Table::new(&["STEP", "NODES", "VERDICT", "EVICTED", "PENDING", "LEADERS"], 5);
     for step in &doc.steps {
-        let tint = match step.verdict {
-            Verdict::Safe => Tint::Good,
-            Verdict::AtRisk => Tint::Risk,
-            Verdict::Unknown => Tint::Unknown,
-            Verdict::Unsafe => Tint::Bad,
-        };
-        let room = match step.pending_pods {
-            Span { least, most } if least == most => most.to_string(),
-            Span { least, most } => format!("{least} to {most}"),
-        };
         table.push(
             vec![
                 Cell::new(step.number.to_string()),
                 Cell::new(step.nodes.join(" ")),
-                Cell::new(step.verdict.as_str()).tinted(Some(tint)),
+                Cell::new(step.verdict.as_str()).tinted(Some(Tint::of(step.verdict, false))),
                 Cell::new(step.evictions.to_string()),
-                Cell::new(room),
+                Cell::new(step.pending_pods.to_string()),
                 Cell::new(step.leaders.len().to_string()),
             ],
             notes(doc, step, NAMED),

@@ -91,7 +91,8 @@ impl DrillReport {
                 (false, _) => predicted,
                 (true, true) => format!("{predicted}. It took longer"),
                 (true, false) => format!(
-                    "{predicted}. It took longer, as the old leader ended without releasing the lease"
+                    "{predicted}. It took longer, as the old leader ended without releasing \
+                        the lease"
                 ),
             };
             notes.push(Prose::labelled("Predicted", sentence(&text)));

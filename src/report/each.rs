@@ -1,21 +1,23 @@
 //! `drain-preflight --each`: the document, and how a person reads it.
 
+use std::collections::BTreeSet;
+
 use serde::Serialize;
 
 use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, NotAssessed, Remedy, Severity, Verdict};
+use crate::findings::finding::{Certainty, Finding, NotAssessed, Severity, Verdict};
 use crate::findings::outcome::DrainOutcome;
 use crate::findings::provided::Provided;
 
 use super::accepted::{accepted, reminder, word};
 use super::document::{DrainResult, Header, Span, WorkloadLoss};
-use super::losses;
+use super::downtime::{Downtime, Fate};
 use super::page::{self, Block, Headline, Page, Prose, Report, TO_DO};
 use super::prometheus::{self, Metric};
 use super::run::{DrainerInfo, OtherDrainer};
 use super::style::Tint;
 use super::table::{Cell, Table};
-use super::words::{NAMED, counted, sentence, some_of};
+use super::words::{NAMED, agreeing, counted, sentence, sentences, some_of};
 
 /// What `drain-preflight --each` prints.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -68,6 +70,9 @@ pub struct NodePreflight {
     pub gone: Vec<String>,
     /// Workloads that have none while their only pods move.
     pub away: usize,
+    /// Both kinds, the worst first.
+    #[serde(skip)]
+    pub down: Vec<Downtime>,
     /// Leaders that move.
     pub leaders: usize,
     /// What an `unknown` comes to if what is missing changes nothing.
@@ -113,6 +118,7 @@ impl NodePreflight {
                 })
                 .collect(),
             away: losses.iter().filter(|loss| loss.lowest == 0 && loss.after.least > 0).count(),
+            down: losses.iter().filter(|loss| loss.is_down()).map(Downtime::of).collect(),
             leaders: findings.iter().filter(leads).count(),
             provided: None,
         }
@@ -124,14 +130,11 @@ impl Report for DrainPreflights {
         let mut page = Page::new("Drain of each node");
         page.section("", [headline(self, wide).into()]);
         page.section("Nodes", nodes(self, wide));
-        // Columns tell what the others say.
-        let blocks = |finding: &&Finding| {
-            wide || finding.severity > Severity::Info && !losses::TOGETHER.contains(&finding.code)
-        };
-        let mut findings = if wide { self.findings.clone() } else { once(&self.findings) };
-        findings.iter_mut().for_each(point_to_the_way_out);
-        let said: Vec<&str> = self.nodes.iter().map(|row| row.why.as_str()).collect();
-        page.findings(findings.iter().filter(blocks), &said.join(" "), wide);
+        if wide {
+            page.findings(&self.findings, "", true);
+        } else if let Some(unread) = unread(self) {
+            page.fix_on_top(&unread.remedy);
+        }
         page.not_assessed(&self.not_assessed);
         page.assumed(&self.header.assumed);
         page
@@ -170,210 +173,180 @@ fn headline(doc: &DrainPreflights, wide: bool) -> Headline {
     Headline {
         verdict: doc.verdict,
         accepted: doc.nodes.iter().any(|row| row.accepted),
-        text: sentence(&summary(doc)),
+        text: sentences(&summary(doc)),
         notes,
     }
 }
 
 /// How many drains do not finish, and what the others do; each number counts what its column shows.
-fn summary(doc: &DrainPreflights) -> String {
+fn summary(doc: &DrainPreflights) -> Vec<String> {
     let all = doc.nodes.len();
     let count =
         |is: &dyn Fn(&NodePreflight) -> bool| doc.nodes.iter().filter(|row| is(row)).count();
-    let certain = |row: &NodePreflight| row.certainty == Certainty::Certain;
-    let ends = |row: &NodePreflight| row.outcome == DrainOutcome::Finishes;
-    let known = |row: &NodePreflight| row.outcome != DrainOutcome::Unknown;
     let mut parts = Vec::new();
-    let hang = count(&|row| known(row) && !ends(row) && certain(row));
-    if hang > 0 {
-        let hangs = |row: &NodePreflight| row.outcome == DrainOutcome::Hangs || ends(row);
-        let verb = match (doc.nodes.iter().all(hangs), hang) {
-            (true, 1) => "hangs",
-            (true, _) => "hang",
-            (false, 1) => "does not finish",
-            (false, _) => "do not finish",
-        };
-        parts.push(format!("{hang} of {} {verb}", counted(all, "drain")));
+    let mut say = |some: usize, one: &str, several: &str| {
+        let of =
+            if parts.is_empty() { format!(" of {}", counted(all, "drain")) } else { String::new() };
+        parts.extend((some > 0).then(|| format!("{some}{of} {}", agreeing(some, one, several))));
+    };
+    for (one, several) in [
+        ("hangs", "hang"),
+        ("fails", "fail"),
+        ("is refused", "are refused"),
+        ("may hang", "may hang"),
+        ("may fail", "may fail"),
+        ("is unknown", "are unknown"),
+        ("finishes", "finish"),
+    ] {
+        say(count(&|row| drain(row) == one), one, several);
     }
-    let may = count(&|row| known(row) && !certain(row));
-    if may > 0 {
-        parts.push(match hang {
-            0 => format!("{may} of {} may hang", counted(all, "drain")),
-            _ => format!("{may} more may hang"),
-        });
-    }
-    let open = count(&|row| row.verdict == Verdict::Unknown);
-    if parts.is_empty() {
-        parts.push(match (all, open) {
-            (1, 0) => format!("Draining {} finishes", doc.nodes[0].node),
-            (_, 0) => format!("Each of the {all} nodes drains on its own"),
-            _ => format!("{} of {} finish for certain", all - open, counted(all, "drain")),
-        });
-    }
-    if open > 0 {
-        parts.push(format!("{open} could not be decided"));
-    }
-    let harmed = |row: &&NodePreflight| ends(row) && certain(row) && row.verdict == Verdict::Unsafe;
-    let harmed: Vec<&NodePreflight> = doc.nodes.iter().filter(harmed).collect();
-    match harmed.as_slice() {
-        [] => {}
-        [one] => parts.extend(one.worst.clone()),
-        some if hang + may == 0 => parts.push(format!("{} of them with an outage", some.len())),
-        some => parts.push(format!("{} more finish with an outage", some.len())),
-    }
-    let pending = count(&|row| row.pending_pods.most > 0);
-    if pending > 0 {
-        let surely = doc.nodes.iter().any(|row| row.pending_pods.least > 0);
-        let stay = if surely { "stay" } else { "may stay" };
-        parts.push(format!("on {} pods {stay} Pending", counted(pending, "node")));
-    }
-    parts.join("; ")
+    let known = |row: &NodePreflight| row.verdict != Verdict::Unknown;
+    say(
+        count(&|row| !known(row) && row.outcome != DrainOutcome::Unknown),
+        "has unknown effects",
+        "have unknown effects",
+    );
+    let surely = |row: &NodePreflight| row.down.iter().any(|down| down.fate == Fate::NoReadyPod);
+    say(count(&|row| known(row) && surely(row)), "takes a workload down", "take a workload down");
+    say(
+        count(&|row| known(row) && !surely(row) && !row.down.is_empty()),
+        "may take a workload down",
+        "may take a workload down",
+    );
+    say(
+        count(&|row| known(row) && row.pending_pods.least > 0),
+        "leaves pods Pending",
+        "leave pods Pending",
+    );
+    say(
+        count(&|row| known(row) && row.pending_pods.least == 0 && row.pending_pods.most > 0),
+        "may leave pods Pending",
+        "may leave pods Pending",
+    );
+    parts
 }
 
-/// Which nodes to begin with, and where to read about the others.
+/// How the drain of a node ends, as its column and the first line say it.
+fn drain(row: &NodePreflight) -> &'static str {
+    match (row.outcome, row.certainty) {
+        (DrainOutcome::Unknown | DrainOutcome::NotReached, _) => "is unknown",
+        (DrainOutcome::Finishes, Certainty::Certain) => "finishes",
+        (DrainOutcome::Hangs, Certainty::Certain) => "hangs",
+        (DrainOutcome::Fails, Certainty::Certain) => "fails",
+        (DrainOutcome::Refused, Certainty::Certain) => "is refused",
+        (DrainOutcome::Finishes | DrainOutcome::Hangs, Certainty::Possible) => "may hang",
+        (DrainOutcome::Fails | DrainOutcome::Refused, Certainty::Possible) => "may fail",
+    }
+}
+
+/// What has to be read before there is an answer.
+fn unread(doc: &DrainPreflights) -> Option<&Finding> {
+    Finding::deciding(&doc.findings).filter(|finding| finding.code == Code::NotAssessed)
+}
+
+/// Where to read about the worst node, and which nodes need nothing.
 fn to_do(doc: &DrainPreflights) -> Option<String> {
-    let fine = |row: &&NodePreflight| matches!(row.verdict, Verdict::Safe | Verdict::AtRisk);
+    if let Some(unread) = unread(doc) {
+        return Some(unread.remedy.to_do());
+    }
+    let worst = doc.nodes.first()?;
+    if worst.verdict == Verdict::Safe {
+        return Some("drain one node at a time. `drain-plan` finds the best order.".to_owned());
+    }
     // Worst first, so those that disrupt least are the last.
-    let first: Vec<String> =
-        doc.nodes.iter().rev().filter(fine).take(NAMED).map(|row| row.node.clone()).collect();
-    let worst = doc.nodes.first().filter(|row| row.verdict != Verdict::Safe)?;
-    let way = format!("`drain-preflight {}` says what to do about the first row.", worst.node);
-    Some(match first.as_slice() {
-        [] => way,
-        _ => format!("start with {}. {way}", first.join(", ")),
-    })
+    let safe = doc.nodes.iter().rev().find(|row| row.verdict == Verdict::Safe);
+    let safe = safe.map(|row| format!(" You can start with {}, which is safe.", row.node));
+    Some(format!(
+        "run `drain-preflight {}` for the fix of the worst node.{}",
+        worst.node,
+        safe.unwrap_or_default()
+    ))
 }
 
 fn stands(row: &NodePreflight) -> bool {
     row.outcome != DrainOutcome::Finishes || row.certainty != Certainty::Certain
 }
 
+/// So many different causes stand below the rows.
+const CAUSES: usize = 8;
+
 fn nodes(doc: &DrainPreflights, wide: bool) -> Vec<Block> {
-    let shown = |is: &dyn Fn(&NodePreflight) -> bool| wide || doc.nodes.iter().any(is);
-    let columns = [
-        ("DRAIN", shown(&stands)),
-        ("EVICTED", true),
-        ("PENDING", shown(&|row| row.pending_pods.most > 0)),
-        ("DOWN", shown(&|row| !row.gone.is_empty())),
-        ("RESTARTED", shown(&|row| row.away > 0)),
-        ("LEADERS", shown(&|row| row.leaders > 0)),
-        ("FINDINGS", wide),
-    ];
-    let headers = columns.iter().filter(|(_, shown)| *shown).map(|(header, _)| *header);
-    let headers: Vec<&'static str> = ["NODE", "VERDICT"].into_iter().chain(headers).collect();
-    let mut table = Table::new(&headers, 2 + usize::from(columns[0].1));
+    let mut table = Table::new(
+        &["NODE", "VERDICT", "DRAIN", "EVICTED", "PENDING", "DOWN", "LEADERS", "FINDINGS"],
+        3,
+    );
+    let any_pending = doc.nodes.iter().any(|row| row.pending_pods.most > 0);
+    let mut causes: Vec<&String> = Vec::new();
     for row in &doc.nodes {
-        let cells = cells(row, wide).into_iter().zip(columns);
-        let cells = cells.filter(|(_, (_, shown))| *shown).map(|(cell, _)| cell);
-        let why = stands(row)
-            .then(|| row.why.clone())
-            .filter(|_| !doc.nodes.iter().all(stands) || wide || doc.nodes.len() <= 10);
-        table.push(
-            [name(row), verdict(row)].into_iter().chain(cells).collect(),
-            Vec::from_iter(why),
-        );
-    }
-    let legend = [
-        ("DOWN", "no Ready pod until you uncordon the node"),
-        ("RESTARTED", "no Ready pod until the replacement is Ready"),
-        ("LEADERS", "elections that another replica has to win"),
-    ];
-    let legend = legend.into_iter().filter(|(header, _)| headers.contains(header));
-    let mut blocks = vec![table.into()];
-    blocks.extend(legend.map(|(header, text)| Prose::labelled(header, text).into()));
-    if doc.nodes.len() > 1 && doc.by.is_none() {
-        let text = "Each row assumes that you drain only this node, and that all others are back.";
-        blocks.push(Prose::text(text).into());
-    }
-    blocks
-}
-
-fn name(row: &NodePreflight) -> Cell {
-    Cell::new(&row.node)
-}
-
-fn verdict(row: &NodePreflight) -> Cell {
-    let tint = match row.verdict {
-        Verdict::Safe if row.accepted => Tint::Risk,
-        Verdict::Safe => Tint::Good,
-        Verdict::AtRisk => Tint::Risk,
-        Verdict::Unknown => Tint::Unknown,
-        Verdict::Unsafe => Tint::Bad,
-    };
-    let text = match &row.provided {
-        Some(provided) => format!("{}?", provided.verdict.as_str()),
-        None => word(row.verdict, row.accepted).to_owned(),
-    };
-    Cell::new(text).tinted(Some(tint))
-}
-
-/// The cells behind the verdict, one for each column that there may be.
-fn cells(row: &NodePreflight, wide: bool) -> [Cell; 7] {
-    let drain = match row.certainty {
-        Certainty::Certain => row.outcome.as_str().to_owned(),
-        Certainty::Possible if row.outcome == DrainOutcome::Finishes => "may hang".to_owned(),
-        Certainty::Possible => format!("{} (possible)", row.outcome.as_str()),
-    };
-    let pending = match row.pending_pods {
-        Span { least, most } if least == most => most.to_string(),
-        Span { least, most } => format!("{least} to {most}"),
-    };
-    let plain = |key: &String| key.rsplit('/').next().unwrap_or_default().to_owned();
-    let gone: Vec<String> = row.gone.iter().map(plain).collect();
-    let down = match gone.as_slice() {
-        [] => "-".to_owned(),
-        gone if wide => gone.join(", "),
-        gone => some_of(gone, 2),
-    };
-    let codes: Vec<&str> = row.codes.iter().map(|code| code.as_str()).collect();
-    [
-        Cell::new(drain).tinted(stands(row).then_some(Tint::Bad)),
-        Cell::new(row.evicted.to_string()),
-        Cell::new(pending),
-        Cell::new(down),
-        Cell::new(row.away.to_string()),
-        Cell::new(row.leaders.to_string()),
-        Cell::new(codes.join(", ")),
-    ]
-}
-
-/// What helps against these is searched for where the question is about the node alone.
-fn point_to_the_way_out(finding: &mut Finding) {
-    let searched = [
-        Code::PdbBlocksDrain,
-        Code::PdbOverlap,
-        Code::SingleReplica,
-        Code::ReplacementPending,
-        Code::WebhookUnserved,
-        Code::ApiServiceUnserved,
-        Code::ConversionWebhookUnserved,
-    ];
-    let first = finding.node.as_ref().and_then(|nodes| nodes.split(", ").next());
-    if let Some(node) = first.filter(|_| searched.contains(&finding.code)) {
-        let text = format!("`drain-preflight {node}` finds the commands with which it drains");
-        finding.remedy = Remedy { text, ..Remedy::default() };
-    }
-}
-
-/// The findings, each once for all nodes that it is about.
-fn once(findings: &[Finding]) -> Vec<Finding> {
-    let mut once: Vec<Finding> = Vec::new();
-    for finding in findings {
-        let same = |other: &&mut Finding| {
-            (other.code, &other.object, &other.message)
-                == (finding.code, &finding.object, &finding.message)
+        let verdict = match &row.provided {
+            Some(provided) => format!("{}?", provided.verdict.as_str()),
+            None => word(row.verdict, row.accepted).to_owned(),
         };
-        match (once.iter_mut().find(same), &finding.node) {
-            (Some(known), Some(node)) => {
-                let nodes =
-                    known.node.take().map_or(node.clone(), |nodes| format!("{nodes}, {node}"));
-                known.node = Some(nodes);
-            }
-            (Some(_), None) => {}
-            (None, _) => once.push(finding.clone()),
-        }
+        let codes = Vec::from_iter(row.codes.iter().map(|code| code.as_str()));
+        let known = row.verdict != Verdict::Unknown;
+        let cell = |shown: bool, text: String| {
+            Cell::new(if shown {
+                &text
+            } else if known {
+                "-"
+            } else {
+                "?"
+            })
+        };
+        let cells = vec![
+            Cell::new(&row.node),
+            Cell::new(verdict).tinted(Some(Tint::of(row.verdict, row.accepted))),
+            Cell::new(drain(row).trim_start_matches("is "))
+                .tinted(stands(row).then_some(Tint::Bad)),
+            cell(row.outcome != DrainOutcome::Unknown, row.evicted.to_string()),
+            cell(known && (any_pending || wide), row.pending_pods.to_string()),
+            cell(known && !row.down.is_empty(), down(row, wide)),
+            cell(wide, row.leaders.to_string()),
+            cell(wide, codes.join(", ")),
+        ];
+        let new =
+            cause(row).filter(|cause| !causes.contains(cause) && (wide || causes.len() < CAUSES));
+        causes.extend(new);
+        table.push(cells, Vec::from_iter(new.map(|new| with_its_nodes(doc, new))));
     }
-    once
+    let alone = "Each row assumes that you drain only this node, and that all others are back.";
+    let alone = (doc.nodes.len() > 1 && doc.by.is_none()).then(|| Prose::text(alone).into());
+    let codes = BTreeSet::from_iter(doc.findings.iter().map(|finding| finding.code.as_str()));
+    let codes = (!wide && !codes.is_empty()).then(|| {
+        Prose::labelled(
+            "Findings",
+            format!("{} (-o wide shows each).", Vec::from_iter(codes).join(", ")),
+        )
+        .into()
+    });
+    std::iter::once(table.into()).chain(codes).chain(alone).collect()
+}
+
+/// Why the verdict of a node is not `safe`.
+fn cause(row: &NodePreflight) -> Option<&String> {
+    match &row.provided {
+        Some(provided) => provided.why.as_ref(),
+        None if stands(row) => Some(&row.why),
+        None => row.worst.as_ref(),
+    }
+}
+
+/// A cause, and the later rows that have it too.
+fn with_its_nodes(doc: &DrainPreflights, why: &String) -> String {
+    let rows = doc.nodes.iter().filter(|row| cause(row) == Some(why)).skip(1);
+    match Vec::from_iter(rows.map(|row| row.node.clone())).as_slice() {
+        [] => why.clone(),
+        others => format!("{why} (also on {})", some_of(others, NAMED)),
+    }
+}
+
+/// The workloads that have no Ready pod at some moment: those of which that is certain, then others.
+fn down(row: &NodePreflight, wide: bool) -> String {
+    let named =
+        |fate| row.down.iter().filter(move |down| down.fate == fate).map(|down| down.name.clone());
+    let possible = named(Fate::MayHaveNoReadyPod).map(|name| format!("{name} (possible)"));
+    let names = Vec::from_iter(named(Fate::NoReadyPod).chain(possible));
+    if wide { names.join(", ") } else { some_of(&names, 1) }
 }
 
 /// The findings of a node's document that stand in that of all nodes, with the node whose drain

@@ -1,22 +1,17 @@
 //! The table of the pods on drained nodes, and of what becomes of them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::findings::finding::Certainty;
 
 use super::document::{
     Action, DrainPreflight, EvictionRow, NodeReason, Replacement, ReplacementOutcome,
 };
+use super::losses;
 use super::page::{Block, Prose};
 use super::style::Tint;
 use super::table::{Cell, NONE, Table};
-use super::words::{NAMED, counted, counts};
-
-/// More different reasons why nodes do not take pods are left out.
-const REASONS: usize = 4;
-
-/// With more rows of evictions only those that stand in the way of the drain are shown.
-const MANY_ROWS: usize = 10;
+use super::words::{NAMED, agreeing, counted, counts, says, sentences};
 
 /// The pods, node by node and round by round.
 pub fn in_order(doc: &DrainPreflight) -> Vec<&EvictionRow> {
@@ -30,66 +25,41 @@ pub fn in_order(doc: &DrainPreflight) -> Vec<&EvictionRow> {
     rows
 }
 
-/// The pods that go or stay, and why replacements find no node.
-pub fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
-    let rows = in_order(doc);
-    let groups = if wide {
-        rows.iter().map(|row| vec![*row]).collect()
+/// The pods, and why replacements find no node, unless `said` says that. Of more than `rows` only
+/// those are shown that stand in the way of the drain.
+pub fn blocks(doc: &DrainPreflight, said: &str, rows: usize, wide: bool) -> Vec<Block> {
+    let all = in_order(doc).into_iter();
+    let mut groups = if wide {
+        all.map(|row| vec![row]).collect()
     } else {
-        grouped(rows.iter().copied().filter(|row| row.action != Action::Keep))
+        grouped(all.filter(|row| row.action != Action::Keep))
     };
-    // What becomes of many pods is told by findings; only those that stand in the way are shown.
-    let many = !wide && groups.len() > MANY_ROWS;
-    let (told, shown): (Vec<_>, Vec<_>) = groups
-        .into_iter()
-        .partition(|group| many && group.first().is_some_and(|row| row.action.goes()));
-
+    let many = groups.len() > rows;
+    if many {
+        groups.retain(|group| !group[0].action.goes());
+        groups.truncate(rows);
+    }
     let columns = Columns::of(doc, wide);
     let mut table = Table::new(&columns.headers(), columns.fixed());
-    let reasons = |row: &EvictionRow| replacement_reasons(&row.replacement, wide);
-    let different: BTreeSet<String> =
-        shown.iter().filter_map(|group| group.first()).map(|row| reasons(row)).collect();
-    let untold = !wide && different.len() > REASONS;
-    let reasons = |row: &EvictionRow| if untold { String::new() } else { reasons(row) };
-    let mut rest = shown.as_slice();
-    while let [group, others @ ..] = rest {
-        let Some(row) = group.first() else { break };
-        let why = reasons(row);
-        let same = others.first().and_then(|group| group.first()).is_some_and(|next| {
-            next.replacement.outcome == row.replacement.outcome && reasons(next) == why
-        });
-        let below = Vec::from_iter((!why.is_empty()).then_some(why));
-        let cells = columns.cells(group, row, wide);
-        if same {
-            table.push_like_next(cells, below);
-        } else {
-            table.push(cells, below);
-        }
-        rest = others;
+    for group in &groups {
+        let below = Vec::from_iter(replacement_reasons(doc, &group[0].replacement, said, wide));
+        table.push_sharing(columns.cells(group, group[0], wide), below);
     }
-    let mut blocks = Vec::new();
-    if table.is_empty() && told.is_empty() && doc.header.provided.is_some() {
-        blocks.push(Prose::text("No pod that was read needs to be evicted.").into());
+    let mut totals = Vec::new();
+    // Where all is well the first lines have these numbers.
+    if many && doc.worst().is_some() {
+        let gone = doc.gone().count();
+        totals.extend(
+            (gone > 0).then(|| {
+                format!("{} {} evicted", counted(gone, "pod"), agreeing(gone, "is", "are"))
+            }),
+        );
+        totals.extend(losses::pending(doc));
     }
-    let others = !table.is_empty();
-    blocks.push(table.into());
-    if untold {
-        blocks.push(Prose::text("-o wide says why no node takes them.").into());
-    }
-    let told: Vec<&EvictionRow> = told.into_iter().flatten().collect();
-    let moving = told.iter().filter(|row| just_moves(row)).count();
-    let kept = kept(&doc.evictions).filter(|_| !wide);
-    let more = if others || moving < told.len() { "more " } else { "" };
-    let moves = (moving > 0).then(|| {
-        let are = if moving == 1 { "is" } else { "are" };
-        format!("{} {are} recreated on other nodes", counted(moving, &format!("{more}pod")))
-    });
-    let both: Vec<String> = moves.into_iter().chain(kept).collect();
-    if !both.is_empty() {
-        let more = if told.is_empty() { "" } else { " -o wide lists each." };
-        blocks.push(Prose::text(format!("{}.{more}", both.join(". "))).into());
-    }
-    blocks
+    totals.extend(kept(&doc.evictions).filter(|_| !wide));
+    totals.extend(many.then(|| "-o wide lists each pod".to_owned()));
+    let totals = (!totals.is_empty()).then(|| Prose::text(sentences(&totals)).into());
+    std::iter::once(table.into()).chain(totals).collect()
 }
 
 /// Pods of one controller with one fate, in the order of their first.
@@ -104,8 +74,8 @@ fn grouped<'a>(rows: impl Iterator<Item = &'a EvictionRow>) -> Vec<Vec<&'a Evict
         let candidates = known.entry((&row.namespace, &owner.name, &row.node)).or_default();
         let alike = candidates.iter().copied().find(|index| {
             groups[*index].first().is_some_and(|other| {
-                (&other.owner, other.action, other.round, &other.budgets, &other.replacement)
-                    == (&row.owner, row.action, row.round, &row.budgets, &row.replacement)
+                (&other.owner, other.action, &other.budgets, &other.replacement)
+                    == (&row.owner, row.action, &row.budgets, &row.replacement)
             })
         });
         match alike {
@@ -117,13 +87,6 @@ fn grouped<'a>(rows: impl Iterator<Item = &'a EvictionRow>) -> Vec<Vec<&'a Evict
         }
     }
     groups
-}
-
-/// Whether the pod is evicted and surely placed elsewhere.
-fn just_moves(row: &EvictionRow) -> bool {
-    row.action.goes()
-        && row.replacement.outcome == ReplacementOutcome::Lands
-        && row.replacement.certainty == Certainty::Certain
 }
 
 /// Which columns the table of evictions needs.
@@ -140,8 +103,12 @@ impl Columns {
             .evictions
             .iter()
             .any(|row| row.action != Action::Keep && Some(row.namespace.as_str()) != doc.home());
-        let round = wide || doc.evictions.iter().any(|row| row.round > Some(1));
-        Self { round, node: wide || doc.nodes.len() > 1, namespace: wide || elsewhere, owner: wide }
+        Self {
+            round: wide,
+            node: wide || doc.nodes.len() > 1,
+            namespace: wide || elsewhere,
+            owner: wide,
+        }
     }
 
     fn headers(&self) -> Vec<&'static str> {
@@ -209,13 +176,21 @@ fn replacement(replacement: &Replacement, wide: bool) -> String {
     let possible = replacement.certainty == Certainty::Possible;
     match replacement.outcome {
         ReplacementOutcome::None => NONE.to_owned(),
-        ReplacementOutcome::Lands if nodes.is_empty() => "lands".to_owned(),
+        ReplacementOutcome::Lands if nodes.is_empty() => "on another node".to_owned(),
         ReplacementOutcome::Lands => nodes.trim_start().to_owned(),
         ReplacementOutcome::CrashLoops => {
-            format!("{}{nodes}", if possible { "may crash-loop" } else { "crash-loops" })
+            if possible {
+                "may crash-loop".to_owned()
+            } else {
+                format!("crash-loops{nodes}")
+            }
         }
         ReplacementOutcome::NotRunning => {
-            format!("{}{nodes}", if possible { "may not run" } else { "does not run" })
+            if possible {
+                "may not run".to_owned()
+            } else {
+                format!("does not run{nodes}")
+            }
         }
         ReplacementOutcome::Pending => {
             if possible { "may stay Pending" } else { "stays Pending" }.to_owned()
@@ -230,18 +205,25 @@ fn replacement(replacement: &Replacement, wide: bool) -> String {
     }
 }
 
-/// Why nodes do not take it: always where that is the news, everywhere when `wide`.
-fn replacement_reasons(replacement: &Replacement, wide: bool) -> String {
-    let news = !matches!(replacement.outcome, ReplacementOutcome::Lands | ReplacementOutcome::None);
-    if !news && !wide {
-        return String::new();
-    }
-    replacement
-        .reasons
-        .iter()
-        .map(|reason| node_reason(reason, wide))
-        .collect::<Vec<_>>()
-        .join("; ")
+/// Why nodes do not take it: where that is the news, and everywhere when `wide`.
+fn replacement_reasons(
+    doc: &DrainPreflight,
+    replacement: &Replacement,
+    said: &str,
+    wide: bool,
+) -> Option<String> {
+    // Findings, and what was not checked, say why of the others.
+    let waits =
+        matches!(replacement.outcome, ReplacementOutcome::Pending | ReplacementOutcome::NotCreated);
+    let drained = |reason: &NodeReason| {
+        reason.count > 0 && reason.nodes.iter().all(|node| doc.nodes.contains(node))
+    };
+    let news =
+        |reason: &&NodeReason| wide || waits && !drained(reason) && !says(said, &reason.reason);
+    let reasons = Vec::from_iter(
+        replacement.reasons.iter().filter(news).map(|reason| node_reason(reason, wide)),
+    );
+    (!reasons.is_empty()).then(|| reasons.join("; "))
 }
 
 fn node_reason(reason: &NodeReason, wide: bool) -> String {

@@ -33,7 +33,7 @@ fn annotation(item: &Item, out: &mut dyn Write) -> io::Result<()> {
         write!(out, "file={},line={},col={},", property(&place.file), place.line, place.column)?;
     }
     let remedy = &item.remedy;
-    let setting = remedy.values_key.as_ref().map(|key| format!("In your values: {key}"));
+    let setting = remedy.values_key.as_ref().map(|key| format!("In your Helm values: {key}"));
     // The place is told by the annotation itself.
     let said = match &item.location {
         Some(_) => item.sentence.clone(),
@@ -78,16 +78,9 @@ mod tests {
             let mut out = Vec::new();
             write(&doc.page(true), &mut out).unwrap();
             let text = String::from_utf8(out).unwrap();
-            let worse = doc
-                .findings
-                .iter()
-                .filter(|finding| finding.severity > Severity::Info && !finding.accepted);
+            let worse = doc.findings.iter().filter(|finding| finding.counts());
             assert_eq!(text.lines().count(), worse.count(), "{name}: {text}");
-            for finding in doc
-                .findings
-                .iter()
-                .filter(|finding| finding.severity > Severity::Info && !finding.accepted)
-            {
+            for finding in doc.findings.iter().filter(|finding| finding.counts()) {
                 let said = data(finding.message.trim_end_matches('.')).to_lowercase();
                 assert!(text.to_lowercase().contains(&said), "{name}: {said} in {text}");
             }

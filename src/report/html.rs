@@ -24,10 +24,10 @@ pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> 
     let title = html.text(&page.title);
     write!(
         html.out,
-        "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
-         <meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'\">\n\
-         <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-         <title>{title}</title>\n<style>\n{CSS}</style>\n</head>\n<body>\n<h1>{title}</h1>\n"
+        "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<meta \
+            http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src \
+            'unsafe-inline'\">\n<meta name=\"viewport\" content=\"width=device-width, \
+            initial-scale=1\">\n<title>{title}</title>\n<style>\n{CSS}</style>\n</head>\n<body>\n<h1>{title}</h1>\n"
     )?;
     for (section, heading) in page.headed() {
         writeln!(html.out, "<section>")?;
@@ -174,8 +174,12 @@ impl Html<'_> {
             }
         }
         if let Some(key) = &item.remedy.values_key {
-            let now = if item.remedy.command.is_some() { "; right now:" } else { "" };
-            writeln!(self.out, "<p>Set <code>{}</code> in your values{now}</p>", self.text(key))?;
+            let now = if item.remedy.command.is_some() { ", or right now:" } else { "" };
+            writeln!(
+                self.out,
+                "<p>Set <code>{}</code> in your Helm values{now}</p>",
+                self.text(key)
+            )?;
         }
         item.remedy
             .command

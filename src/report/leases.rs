@@ -106,7 +106,8 @@ impl view::Rows for Leases {
         } else if doc.header.observed_at.is_some() {
             "Every leader-election lease is held and renewed by a running pod"
         } else {
-            "Every leader-election lease is held by a running pod (its age is unknown: the file has no timestamp)"
+            "Every leader-election lease is held by a running pod. The file does not say how \
+                old the leases are"
         };
         good.to_owned()
     }
@@ -126,12 +127,20 @@ impl view::Rows for Leases {
 fn notes(doc: &LeaseStatus) -> Option<Block> {
     let all = some_of(&doc.without_election, doc.without_election.len());
     (!doc.without_election.is_empty())
-        .then(|| Prose::text(format!("By its arguments elects nobody: {all}.")).into())
+        .then(|| Prose::text(format!("Leader election is off in: {all}.")).into())
 }
 
 fn leases(doc: &LeaseStatus, wide: bool) -> Table {
-    let mut headers =
-        vec!["LEASE", "NODE", "AGE", "MOVED", "STANDBYS", "AFTER EXIT", "IF LOST", "HOLDER"];
+    let mut headers = vec![
+        "LEASE",
+        "NODE",
+        "AGE",
+        "TRANSITIONS",
+        "CANDIDATES",
+        "GAP IF EVICTED",
+        "GAP IF LOST",
+        "HOLDER",
+    ];
     if wide {
         headers.extend(["LASTS", "LEADS", "NAMESPACE", "SUCCESSORS", "IDENTITY"]);
     }
@@ -148,7 +157,7 @@ fn leases(doc: &LeaseStatus, wide: bool) -> Table {
         let nodes: BTreeSet<String> = lease.successor_nodes.iter().cloned().collect();
         let nodes = Vec::from_iter(nodes);
         let standbys = match &lease.component {
-            Some(_) if nodes.is_empty() => Cell::new("nobody").tinted(Some(Tint::Risk)),
+            Some(_) if nodes.is_empty() => Cell::new("none").tinted(Some(Tint::Risk)),
             None => Cell::new("not known"),
             Some(_) if wide => Cell::new(nodes.join(" ")),
             Some(_) => Cell::new(some_of(&nodes, NAMED)),
@@ -219,7 +228,7 @@ fn holder(lease: &LeaseRow) -> (String, String, Option<Tint>) {
             None,
         ),
         None if lease.holder_identity.is_empty() => {
-            ("nobody: released".to_owned(), String::new(), Some(Tint::Faint))
+            ("released".to_owned(), String::new(), Some(Tint::Faint))
         }
         None => ("not found".to_owned(), String::new(), Some(Tint::Risk)),
     }

@@ -8,8 +8,9 @@ use crate::findings::kubectl;
 use crate::kubernetes::workloads::WorkloadKey;
 
 use super::document::{DrainPreflight, Span, WorkloadLoss};
+use super::downtime::{self, Downtime};
 use super::page::Item;
-use super::words::{counted, some_facts, some_in_words};
+use super::words::{self, counted, some_in_words};
 
 /// Codes whose findings are told together.
 pub const TOGETHER: [Code; 3] =
@@ -38,7 +39,7 @@ fn comes_back(doc: &DrainPreflight, finding: &Finding) -> bool {
 }
 
 /// Workloads that a line names before it counts.
-const NAMED: usize = 6;
+const NAMED: usize = 4;
 
 /// Whether a finding is one of several that are told together.
 pub fn together(doc: &DrainPreflight, finding: &Finding) -> bool {
@@ -46,8 +47,7 @@ pub fn together(doc: &DrainPreflight, finding: &Finding) -> bool {
     // Of a node's models one finding tells already.
     TOGETHER.contains(&finding.code)
         && finding.object.kind != "Node"
-        && finding.severity > Severity::Info
-        && !finding.accepted
+        && finding.counts()
         && doc.findings.iter().filter(told_like).count() > 1
 }
 
@@ -81,105 +81,44 @@ fn alike(doc: &DrainPreflight, one: &Finding, other: &Finding) -> bool {
 
 fn item(doc: &DrainPreflight, group: &[&Finding]) -> Item {
     let first = group[0];
-    let mut item = Item::about(first, String::new());
-    let commands = group.iter().filter_map(|finding| finding.remedy.command.as_deref());
-    item.commands = kubectl::together(commands);
+    let mine = doc.losses.iter().filter(|loss| group.iter().any(|finding| loss.is(finding)));
+    let mine: Vec<&WorkloadLoss> = mine.collect();
+    let mut item = Item::about(
+        first,
+        if mine.is_empty() { counted(group.len(), "workload") } else { names(&mine) },
+    );
     if first.code == Code::SingleReplica {
-        let mine = |loss: &&WorkloadLoss| group.iter().any(|finding| loss.is(finding));
-        let all: Vec<&WorkloadLoss> = doc.losses.iter().filter(mine).collect();
-        item.subject = match comes_back(doc, first) {
-            true => {
-                format!("{}: {}", away(group.len(), &all), names(&all))
-            }
-            false => format!("{}: {}", gone(group.len()), names(&all)),
-        };
-        let colon = if item.commands.is_empty() { "" } else { ":" };
-        item.remedy.text = format!("{}{colon}", help(doc, first));
-        let stops = all.iter().filter_map(|loss| Some(format!("{}: {}", loss.name, loss.stops?)));
-        item.facts.extend(stops);
+        item.why = "the drain evicts their only Ready pods.".to_owned();
+        item.commands =
+            kubectl::together(group.iter().filter_map(|finding| finding.remedy.command.as_deref()));
+        item.remedy.text = help(doc, first).to_owned();
     } else {
-        item.subject = format!(
-            "{}{}; {}",
-            no_room(doc.after.pending_pods),
-            for_good(doc, first),
-            some_facts(&first.evidence[..first.evidence.len().min(1)])
-        );
-        item.remedy.text.clone_from(&first.remedy.text);
-        item.commands = first.remedy.command.iter().cloned().collect();
-        let short = doc.losses.iter().filter(|loss| loss.after.least < loss.before);
-        let (gone, fewer): (Vec<&WorkloadLoss>, Vec<&WorkloadLoss>) =
-            short.partition(|loss| loss.after.least == 0);
-        for (label, some) in [("no Ready pod left", gone), ("fewer replicas", fewer)] {
-            if !some.is_empty() {
-                item.facts.push(format!("{label}: {}", names(&some)));
-            }
-        }
+        let fit = if group.iter().all(|finding| finding.certainty == Certainty::Certain) {
+            "do"
+        } else {
+            "may"
+        };
+        item.why = format!("their replacements {fit} not fit on any other node.");
+        item.facts.extend(first.evidence.first().cloned());
+        item.remedy = first.remedy.clone();
     }
+    item.message = cost(doc, first).unwrap_or_default();
     item.explain = Some(format!("kubectl gpustack-ha explain {}", first.code.as_str()));
     item
 }
 
-/// How many workloads are away, and for how long.
-fn away(count: usize, losses: &[&WorkloadLoss]) -> String {
-    let long = losses.iter().any(|loss| loss.stops.is_some());
-    format!(
-        "{} {} away for {}",
-        counted(count, "workload"),
-        if count == 1 { "is" } else { "are" },
-        if long { "minutes" } else { "seconds" }
-    )
+/// `1 to 4 pods stay Pending`; nothing where none does.
+pub fn pending(doc: &DrainPreflight) -> Option<String> {
+    Some(match doc.after.pending_pods {
+        Span { most: 0, .. } => return None,
+        Span { least: 0, most: 1 } => "1 pod may stay Pending".to_owned(),
+        Span { least: 0, most } => format!("up to {most} pods may stay Pending"),
+        Span { most: 1, .. } => "1 pod stays Pending".to_owned(),
+        span => format!("{span} pods stay Pending"),
+    })
 }
 
-/// How many workloads may not come back.
-fn gone(count: usize) -> String {
-    format!(
-        "the only pods of {} go, and whether they come back is not known",
-        counted(count, "workload")
-    )
-}
-
-/// How many pods find no node.
-fn no_room(pending: Span) -> String {
-    format!(
-        "{} {} Pending until you uncordon the node",
-        pods(pending),
-        match pending {
-            Span { least: 0, .. } => "may stay",
-            Span { least: 1, most: 1 } => "stays",
-            _ => "stay",
-        }
-    )
-}
-
-/// What to add where an uncordon does not bring back all of them.
-fn for_good(doc: &DrainPreflight, finding: &Finding) -> String {
-    let group = doc.findings.iter().filter(|other| alike(doc, finding, other));
-    let losses = group.filter_map(|finding| doc.losses.iter().find(|loss| loss.is(finding)));
-    let lost = losses.map(|loss| {
-        (loss.before - loss.after_uncordon.most, loss.before - loss.after_uncordon.least)
-    });
-    match lost.fold((0, 0), |sum, lost| (sum.0 + lost.0, sum.1 + lost.1)) {
-        (_, 0) => String::new(),
-        (least, most) if least == most => format!(", and {most} of them even after that"),
-        (_, most) => format!(", and {most} of them perhaps even after that"),
-    }
-}
-
-/// `4 to 6`, `up to 2`.
-fn least_to_most(span: Span) -> String {
-    match span.least {
-        least if least == span.most => least.to_string(),
-        0 => format!("up to {}", span.most),
-        least => format!("{least} to {}", span.most),
-    }
-}
-
-/// `4 to 6 pods`, `up to 2 pods`.
-fn pods(span: Span) -> String {
-    format!("{} {}", least_to_most(span), if span.most == 1 { "pod" } else { "pods" })
-}
-
-/// The workloads by namespace: `cache-44 4 of 5, queue-57 (team-00), web-43 (team-02; perhaps)`.
+/// The workloads by namespace: `cache-44 4 of 5, queue-57 (team-00), web-43 (team-02, possible)`.
 fn names(losses: &[&WorkloadLoss]) -> String {
     let mut groups: BTreeMap<(bool, &str), Vec<String>> = BTreeMap::new();
     for loss in losses.iter().take(NAMED) {
@@ -191,7 +130,7 @@ fn names(losses: &[&WorkloadLoss]) -> String {
         groups.entry((perhaps, &loss.namespace)).or_default().push(format!("{}{left}", loss.name));
     }
     let parts = groups.into_iter().map(|((perhaps, namespace), names)| {
-        let perhaps = if perhaps { "; perhaps" } else { "" };
+        let perhaps = if perhaps { ", possible" } else { "" };
         format!("{} ({namespace}{perhaps})", names.join(", "))
     });
     let mut text = parts.collect::<Vec<_>>().join(", ");
@@ -201,60 +140,64 @@ fn names(losses: &[&WorkloadLoss]) -> String {
     text
 }
 
+/// The workloads that the first line is about.
+pub fn of_first_line<'a>(doc: &'a DrainPreflight, worst: &Finding) -> Vec<&'a WorkloadLoss> {
+    let group = together(doc, worst);
+    let told =
+        doc.findings.iter().filter(|other| *other == worst || group && alike(doc, worst, other));
+    doc.losses.iter().filter(|loss| told.clone().any(|finding| loss.is(finding))).collect()
+}
+
 /// What the drain costs, after `Draining x finishes, but `; nothing where a single finding says it
 /// better.
 pub fn cost(doc: &DrainPreflight, worst: &Finding) -> Option<String> {
-    if matches!(worst.code, Code::ReplacementReturns | Code::ReplacementNotCreated) {
-        return several(doc, worst);
+    if worst.code == Code::ReplacementReturns {
+        return returning(doc, worst);
     }
     if !together(doc, worst) {
         return None;
     }
-    let alike = doc.findings.iter().filter(|finding| alike(doc, worst, finding));
-    Some(match worst.code {
-        Code::SingleReplica if comes_back(doc, worst) => {
-            let alike: Vec<&Finding> = alike.collect();
-            let mine = |loss: &&WorkloadLoss| alike.iter().any(|finding| loss.is(finding));
-            let losses: Vec<&WorkloadLoss> = doc.losses.iter().filter(mine).collect();
-            format!("{} while their only pods move.", away(alike.len(), &losses))
-        }
-        Code::SingleReplica => format!("{}.", gone(alike.count())),
-        _ => {
-            let pending = doc.after.pending_pods;
-            let gone = doc.gone().count();
-            let (fit, wait) = match pending {
-                Span { least: 0, .. } => ("may fit", "may wait"),
-                Span { least: 1, most: 1 } => ("fits", "waits"),
-                _ => ("fit", "wait"),
+    let all = of_first_line(doc, worst);
+    let names = Vec::from_iter(all.iter().map(|loss| loss.name.clone()));
+    let names = some_in_words(&names, words::NAMED);
+    if worst.code == Code::SingleReplica && !comes_back(doc, worst) {
+        return Some(format!("{names} lose their only pods, which may not be recreated."));
+    }
+    let down =
+        Vec::from_iter(all.iter().filter(|loss| loss.is_down()).map(|loss| Downtime::of(loss)));
+    let clauses = match downtime::clauses(&down) {
+        none if none.is_empty() && !all.is_empty() => {
+            let run = if all.iter().all(|loss| loss.after.most < loss.before) {
+                "run"
+            } else {
+                "may run"
             };
-            let all = usize::try_from(pending.least) == Ok(gone);
-            format!(
-                "{}its {gone} pods {fit} on no other node, and {wait} until you uncordon the node{}.",
-                if all { String::new() } else { format!("{} of ", least_to_most(pending)) },
-                for_good(doc, worst)
-            )
+            let back = all.iter().all(|loss| loss.after_uncordon.least >= loss.before);
+            let longer = if back { "" } else { ", or even longer" };
+            vec![format!("{names} {run} fewer replicas until you uncordon the node{longer}")]
         }
-    })
+        clauses => clauses,
+    };
+    (!clauses.is_empty()).then(|| words::sentences(&clauses))
 }
 
-/// Several workloads whose replacements meet with the same.
-fn several(doc: &DrainPreflight, worst: &Finding) -> Option<String> {
+/// Several workloads whose replacements may start on the drained node.
+fn returning(doc: &DrainPreflight, worst: &Finding) -> Option<String> {
     let all = doc
         .findings
         .iter()
         .filter(|finding| alike(doc, worst, finding) && finding.object.kind != "Node");
     let names: Vec<String> = all.map(|finding| finding.object.name.clone()).collect();
-    let may = match worst.code {
-        Code::ReplacementReturns => {
-            "may start on the drained node again, and stop with the machine"
-        }
-        _ if worst.certainty == Certainty::Possible => "may not all be created",
-        _ => "are not all created",
-    };
+    let may = "may start on the drained node again, and stop with the machine";
     (names.len() > 1).then(|| format!("replacements of {} {may}.", some_in_words(&names, 3)))
 }
 
 impl WorkloadLoss {
+    /// Whether it has no Ready pod at some moment, in some outcome.
+    pub fn is_down(&self) -> bool {
+        self.lowest == 0 || self.after.least == 0
+    }
+
     /// Whether the finding is about the workload.
     pub fn is(&self, finding: &Finding) -> bool {
         let object = &finding.object;
@@ -279,6 +222,7 @@ impl WorkloadLoss {
                 Some(known) => {
                     known.lowest = known.lowest.min(loss.lowest);
                     known.gated |= loss.gated;
+                    known.always_down &= loss.always_down;
                     known.after = known.after.or(loss.after);
                     known.after_uncordon = known.after_uncordon.or(loss.after_uncordon);
                 }

@@ -114,8 +114,8 @@ impl Markdown {
             blocks.push(self.labelled("Fix", &remedy.text));
         }
         if let Some(key) = &remedy.values_key {
-            let now = if remedy.command.is_some() { "; right now:" } else { "" };
-            blocks.push(format!("Set {} in your values{now}", code(key, self.ascii)));
+            let now = if remedy.command.is_some() { ", or right now:" } else { "" };
+            blocks.push(format!("Set {} in your Helm values{now}", code(key, self.ascii)));
         }
         blocks.extend(
             remedy.command.iter().chain(&item.commands).map(|command| fenced(command, self.ascii)),

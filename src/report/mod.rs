@@ -16,6 +16,7 @@ pub mod drill_report;
 pub mod each;
 pub mod evictions;
 pub mod explanation;
+mod first_lines;
 pub mod github;
 pub mod html;
 pub mod leases;

@@ -52,14 +52,14 @@ impl ServedModel {
     pub fn told(&self) -> String {
         let spans = match self.spans.as_slice() {
             [] => String::new(),
-            nodes => format!(" together with {}, and ends there, too", nodes.join(", ")),
+            nodes => format!(" and {} as one replica", nodes.join(", ")),
         };
         let replicas = match self.replicas_on.as_deref() {
             Some([]) => "no other replica runs".to_owned(),
             Some(nodes) => format!("another replica runs on {}", nodes.join(", ")),
             None => "whether another replica runs was not read".to_owned(),
         };
-        format!("{} runs on {}{spans}; {replicas}", self.pod, self.node)
+        format!("{} runs on {}{spans}, and {replicas}", self.pod, self.node)
     }
 }
 
@@ -74,16 +74,16 @@ pub struct MovingStep {
 }
 
 /// The table of the models, and how they move without an interruption.
-pub fn blocks(models: &[ServedModel], moving: &[MovingStep]) -> Vec<Block> {
-    let mut table = Table::new(&["MODEL", "NODE", "OTHER REPLICAS", "DRAIN", "RELOADS"], 3);
+pub fn blocks(models: &[ServedModel], moving: &[MovingStep], wide: bool) -> Vec<Block> {
+    let mut table = Table::new(&["MODEL", "NODE", "OTHER REPLICAS", "DRAIN"], 3);
     for row in models {
         let replicas = match row.replicas_on.as_deref() {
             None => Cell::new("?").tinted(Some(Tint::Unknown)),
-            Some([]) => Cell::new("").tinted(Some(Tint::Risk)),
+            Some([]) => Cell::new("0").tinted(Some(Tint::Risk)),
             Some(nodes) => Cell::new(format!("on {}", nodes.join(", "))),
         };
         let fate = match row.fate {
-            ModelFate::Stays => "goes on".to_owned(),
+            ModelFate::Stays => "keeps running".to_owned(),
             ModelFate::Returns => format!("starts on {} again", row.node),
             ModelFate::Waits => "Pending until the uncordon".to_owned(),
             ModelFate::Moves => "GPUStack may start it elsewhere after 5 min".to_owned(),
@@ -91,27 +91,16 @@ pub fn blocks(models: &[ServedModel], moving: &[MovingStep]) -> Vec<Block> {
         let nodes: Vec<&str> =
             std::iter::once(&row.node).chain(&row.spans).map(String::as_str).collect();
         table.push(
-            vec![
-                Cell::new(&row.model),
-                Cell::new(nodes.join(" ")),
-                replicas,
-                Cell::new(fate),
-                Cell::new(row.loads.to_string()),
-            ],
+            vec![Cell::new(&row.model), Cell::new(nodes.join(" ")), replicas, Cell::new(fate)],
             vec![],
         );
     }
     let mut blocks = vec![table.into()];
-    if !models.is_empty() {
-        blocks.push(
-            Prose::text(
-                "RELOADS: how often the model is loaded again, with a reboot after the drain.",
-            )
-            .into(),
-        );
+    if !wide {
+        return blocks;
     }
     if !moving.is_empty() {
-        blocks.push(Prose::text("To interrupt no model, by GPUStack's API:").into());
+        blocks.push(Prose::text("To interrupt no model, use GPUStack's API:").into());
     }
     for (index, step) in moving.iter().enumerate() {
         blocks.push(Prose::text(format!("{}. {}:", index + 1, step.text)).into());

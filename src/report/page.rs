@@ -18,13 +18,16 @@ use super::accepted;
 use super::document::{Header, NodeLoad};
 use super::prometheus::Metric;
 use super::table::Table;
-use super::words::{NAMED, object, sentence, some_of};
+use super::words::{NAMED, object, opening, says, sentence, some_of};
 
 /// Findings of one code and severity that are shown in full; the others are only named.
 const IN_FULL: usize = 3;
 
 /// The label of what to do.
 pub const TO_DO: &str = "To do";
+
+/// The label of what comes of doing it.
+pub const RESULT: &str = "Result";
 
 /// A document in the forms that people and scripts read.
 pub trait Report: Serialize {
@@ -243,11 +246,14 @@ impl Page {
         })
     }
 
-    /// Adds a section, without its empty tables; none where nothing is left.
+    /// Adds a section, without empty tables and columns; none where nothing is left.
     pub fn section(&mut self, heading: &'static str, blocks: impl IntoIterator<Item = Block>) {
         let mut blocks: Vec<Block> = blocks.into_iter().collect();
-        blocks.retain(|block| match block {
-            Block::Table(table) => !table.is_empty(),
+        blocks.retain_mut(|block| match block {
+            Block::Table(table) => {
+                table.drop_empty_columns();
+                !table.is_empty()
+            }
             Block::Loads(loads) => !loads.is_empty(),
             Block::Ticket(blocks) => !blocks.is_empty(),
             _ => true,
@@ -286,6 +292,27 @@ impl Page {
         }
     }
 
+    /// Moves the fix that the headline tells to do from its finding to right below the headline.
+    pub fn fix_on_top(&mut self, remedy: &Remedy) {
+        let blocks = self.sections.iter_mut().flat_map(|section| &mut section.blocks);
+        for block in blocks {
+            let Block::Findings(items) = block else { continue };
+            for item in items.iter_mut().filter(|item| same_fix(&item.remedy, remedy)) {
+                item.remedy = Remedy::default();
+            }
+        }
+        let label = if remedy.only_looks() { "Details" } else { "" }.to_owned();
+        let set = if remedy.command.is_some() { "To make it permanent, set" } else { "Set" };
+        let command = remedy.command.clone().map(|command| Block::Command { label, command });
+        let values =
+            remedy.values_key.as_ref().map(|key| format!("{set} {key} in your Helm values."));
+        let blocks =
+            Vec::from_iter(command.into_iter().chain(values.map(|text| Prose::text(text).into())));
+        if !blocks.is_empty() {
+            self.sections.insert(1, Section { heading: "", blocks });
+        }
+    }
+
     /// Adds what was not assessed: what could change the verdict first.
     pub fn not_assessed(&mut self, gaps: &[NotAssessed]) {
         let (matters, rest): (Vec<&NotAssessed>, Vec<&NotAssessed>) =
@@ -308,7 +335,7 @@ impl Page {
                     );
                 }
             }
-            self.section("Not assessed", blocks);
+            self.section("Not checked", blocks);
         }
     }
 
@@ -335,7 +362,7 @@ impl Page {
         if !what.is_empty() {
             self.section(
                 "Assumed",
-                [Prose::labelled("Not read, so assumed", what.join("; ")).into()],
+                [Prose::labelled("Not read, so assumed", what.join(", and ")).into()],
             );
         }
     }
@@ -349,8 +376,11 @@ pub fn origin(header: &Header, wide: bool) -> Option<String> {
         if header.source == "files" {
             return Some(format!("Cluster state of {read}, from the file."));
         }
-        let context = cluster.context.as_ref().map(|context| format!("Context {context}"));
-        let place = context.or_else(|| cluster.server.clone())?;
+        let place = match (&cluster.context, &cluster.server) {
+            (Some(context), Some(server)) => format!("Context {context} ({server})"),
+            (Some(context), None) => format!("Context {context}"),
+            (None, server) => format!("Cluster {}", server.as_ref()?),
+        };
         return Some(format!("{place}, read at {}.", time_of_day(read)));
     }
     let mut facts: Vec<String> = vec![format!("Source: {}", header.source)];
@@ -399,52 +429,61 @@ pub fn items(findings: Vec<&Finding>, said: &str, wide: bool) -> Vec<Item> {
         let Some(first) = group.first() else { continue };
         let shown = match group.len() {
             count if wide || first.location.is_some() => count,
-            count if first.severity == Severity::Info && first.code != Code::LeaderMoves => {
-                usize::from(count == 1)
-            }
-            count if count <= IN_FULL => count,
-            _ if first.severity == Severity::Info => 0,
-            _ => IN_FULL,
+            count if first.severity == Severity::Info => usize::from(count == 1),
+            count => count.min(IN_FULL),
         };
+        let place = items.len();
         items.extend(group[..shown].iter().map(|finding| item(finding, said, wide)));
-        if let (true, Some(last)) = (wide || first.severity > Severity::Info, items.last_mut())
+        if let (true, Some(head)) = (wide || first.severity > Severity::Info, items.get_mut(place))
             && explained.insert(first.code)
         {
-            last.meaning = wide.then(|| first.code.meaning());
-            last.explain = Some(format!("kubectl gpustack-ha explain {}", first.code.as_str()));
+            head.meaning = wide.then(|| first.code.meaning());
+            head.explain = Some(format!("kubectl gpustack-ha explain {}", first.code.as_str()));
         }
         if let rest @ [_, ..] = &group[shown..] {
-            let more = if shown == 0 { "" } else { " more" };
             let objects: Vec<String> = rest.iter().map(|finding| object(&finding.object)).collect();
-            items.push(Item::about(
-                first,
-                format!(
-                    "{}{more}: {}. {} -o wide shows each.",
-                    rest.len(),
-                    some_of(&objects, NAMED),
-                    first.code.meaning()
+            let subject = match shown {
+                0 => format!(
+                    "{} (and {} more like it)",
+                    item(first, said, wide).subject,
+                    rest.len() - 1
                 ),
-            ));
+                _ => format!("{} more: {}", rest.len(), some_of(&objects, NAMED)),
+            };
+            items.push(Item::about(first, subject));
         }
     }
     if wide { items } else { by_fix(items) }
 }
 
-/// What one command fixes together stands in one entry, that of the worst.
+fn same_fix(one: &Remedy, other: &Remedy) -> bool {
+    one == other || one.command.is_some() && one.command == other.command
+}
+
+/// What one fix helps against stands in one entry, that of the worst. Each reason stands once.
 fn by_fix(all: Vec<Item>) -> Vec<Item> {
     let mut items: Vec<Item> = Vec::new();
-    for item in all {
+    for mut item in all {
+        // Each place in a file has to be changed by itself.
+        let shares = !item.remedy.text.is_empty() && item.location.is_none();
         let same = |other: &&mut Item| {
-            let command = item.remedy.command.as_ref();
-            command.is_some()
-                && (other.remedy.command.as_ref(), other.accepted) == (command, item.accepted)
+            shares && other.accepted == item.accepted && same_fix(&other.remedy, &item.remedy)
         };
-        match items.iter_mut().find(same) {
-            Some(first) => {
-                first.facts.push(format!("also: {}", item.sentence.trim_end_matches('.')));
+        if let Some(first) = items.iter_mut().find(same) {
+            if !item.message.is_empty() && item.sentence != first.sentence {
+                first.facts.push(format!(
+                    "also {}: {}",
+                    item.code.as_str(),
+                    item.sentence.trim_end_matches('.')
+                ));
             }
-            None => items.push(item),
+
+            continue;
         }
+        if item.location.is_none() && items.iter().any(|other| other.why == item.why) {
+            item.why.clear();
+        }
+        items.push(item);
     }
     items
 }
@@ -462,16 +501,23 @@ fn item(finding: &Finding, said: &str, wide: bool) -> Item {
     if info && !wide {
         return item;
     }
-    if !info && !said.to_lowercase().contains(&finding.message.trim_end_matches('.').to_lowercase())
-    {
-        item.message = sentence(&finding.message);
+    if !info && (wide || finding.code != Code::NotAssessed) && !says(said, &finding.message) {
+        item.message = sentence(&opening(&finding.message));
     }
     item.location.clone_from(&finding.location);
     item.remedy = finding.remedy.clone();
     item.why = sentence(&finding.consequence);
     item.facts = match wide {
         true => finding.evidence.clone(),
-        false => first_facts(&finding.evidence),
+        // The page ends with these.
+        false if finding.code == Code::NotAssessed => Vec::new(),
+        false => first_facts(&Vec::from_iter(
+            finding
+                .evidence
+                .iter()
+                .filter(|fact| !says(said, fact) && !says(&finding.message, fact))
+                .cloned(),
+        )),
     };
     item
 }

@@ -248,12 +248,12 @@ impl view::Rows for Components {
         } else if let [only] = doc.nodes.as_slice() {
             format!("nothing could be placed better, as {} is the only node", only.name)
         } else if losses().any(|loss| !loss.unserved.is_empty()) {
-            "nothing that this cluster could place better was found".to_owned()
+            "nothing can be placed better in this cluster".to_owned()
         } else if alone.is_empty() {
             "every workload keeps a Ready replica when any one node fails".to_owned()
         } else {
             format!(
-                "webhooks and APIs survive the loss of any one node; only one replica: {}",
+                "no finding counts against this placement. Only one replica: {}",
                 some_of(&alone, NAMED)
             )
         }
@@ -381,7 +381,7 @@ fn if_lost(component: &ComponentPlacement) -> (String, Option<Tint>) {
     }
     if component.ready == 0 {
         let what = kinds(&component.unserved);
-        let what = if what.is_empty() { String::new() } else { format!(": {what} unserved") };
+        let what = if what.is_empty() { String::new() } else { format!(", so {what} is down") };
         return (format!("no replica is Ready now{what}"), Some(Tint::Bad));
     }
     let taking: Vec<&LossOfNode> = component
@@ -404,18 +404,14 @@ fn if_lost(component: &ComponentPlacement) -> (String, Option<Tint>) {
             (left, _) => format!("{what} down if {nodes} fails, {left} left"),
         };
         if let Some(why) = standby {
-            text.push_str(&format!("; standby cannot start: {why}"));
+            text.push_str(&format!("; another replica cannot start: {why}"));
         }
         return (text, Some(if what.is_empty() { Tint::Risk } else { Tint::Bad }));
     }
     let Some(left) = component.loss_of_node.iter().map(|loss| loss.left).min() else {
         return ("not known".to_owned(), Some(Tint::Unknown));
     };
-    let mut text = if component.serves.is_empty() {
-        format!("{left} left")
-    } else {
-        format!("served by {left}")
-    };
+    let mut text = format!("{left} still Ready");
     let alone = component.loss_of_zone.iter().find(|loss| loss.left == 0);
     if let Some(loss) = alone {
         text.push_str(&format!("; all in zone {}", loss.zone));
@@ -514,7 +510,7 @@ fn elections(doc: &Placement) -> Table {
                 name(component),
                 String::new(),
                 String::new(),
-                "elects nobody".to_owned(),
+                "leader election is off".to_owned(),
                 String::new(),
             ];
             table.push(cells.into_iter().map(Cell::new).collect(), vec![]);
@@ -525,7 +521,7 @@ fn elections(doc: &Placement) -> Table {
 
 fn losses(doc: &Placement) -> Table {
     let name = naming(doc);
-    let mut table = Table::new(&["COMPONENT", "LOST", "LEFT", "UNSERVED"], 3);
+    let mut table = Table::new(&["COMPONENT", "LOST", "LEFT", "NO ENDPOINTS"], 3);
     for component in &doc.components {
         let nodes = component
             .loss_of_node
@@ -580,25 +576,19 @@ fn nodes(doc: &Placement, wide: bool) -> Table {
     table
 }
 
-/// What the marks and the last column of the table mean.
+/// What the marks in the table mean.
 fn legend(doc: &Placement, wide: bool) -> Vec<Block> {
     if doc.components.is_empty() || wide {
         return Vec::new();
     }
-    let lost = "IF A NODE IS LOST: Ready pods left at once, in the worst case";
     let leads = doc.components.iter().any(|component| !component.leader_nodes.is_empty());
-    let mut blocks = vec![if leads {
-        let mark = "* holds a lease, and leads.";
-        Prose::text(format!("{mark} {lost}; a new leader where it was the leader's.")).into()
-    } else {
-        Prose::text(format!("{lost}.")).into()
-    }];
+    let mut blocks = Vec::from_iter(leads.then(|| Prose::text("* holds the lease.").into()));
     let name = naming(doc);
     // Why nobody is marked, and of whom.
     let mut unmarked: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for component in doc.components.iter().filter(|component| component.desired != Some(0)) {
         if component.elects == Some(false) {
-            unmarked.entry("elects nobody").or_default().push(name(component));
+            unmarked.entry("leader election is off").or_default().push(name(component));
         }
         let several = component.elections.len() > 1;
         for election in &component.elections {

@@ -4,76 +4,56 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Helps, Remedy, Severity, Verdict};
+use crate::findings::finding::{Certainty, Finding, Severity};
 use crate::findings::outcome::DrainOutcome;
-use crate::findings::provided::Provided;
 
-use super::accepted::{accepted, reminder};
 use super::document::WorkloadLoss;
 use super::document::{
-    Action, DrainPreflight, EvictionRow, LeaderRow, ReplacementOutcome, ServedKind, UnservedRow,
-    Until,
+    Action, DrainPreflight, EvictionRow, LeaderRow, ServedKind, UnservedRow, Until,
 };
-use super::downtime::{self, Downtime};
 use super::evictions;
+use super::first_lines;
 use super::losses;
 use super::models;
 use super::next_node;
-use super::page::{self, Block, Headline, Item, Page, Prose, Report, TO_DO};
-use super::run::OtherDrainer;
+use super::page::{self, Block, Item, Page, Prose, Report};
 use super::style::Tint;
 use super::table::{Cell, Table};
+use super::terminal;
 use super::ways;
-use super::words::{self, NAMED, sentence, some_in_words, some_of};
+use super::words::{self, NAMED, some_of};
 
-/// Stands above what a way out changes.
-const AS_IT_IS: &str = "Without these commands:";
+/// How much a page shows below its first lines and their commands, which it always has.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct Detail {
+    /// Findings with their reasons.
+    in_full: usize,
+    /// Findings in all.
+    findings: usize,
+    /// Rows of the table of pods; 0 leaves out all tables.
+    rows: usize,
+}
+
+const WIDE: Detail = Detail { in_full: usize::MAX, findings: usize::MAX, rows: usize::MAX };
+const LEAST: Detail = Detail { in_full: 0, findings: 0, rows: 0 };
+
+/// The first that fits on one screen is shown.
+const LESS_AND_LESS: [Detail; 6] = [
+    Detail { in_full: 3, findings: 8, rows: 10 },
+    Detail { in_full: 1, findings: 5, rows: 10 },
+    Detail { in_full: 1, findings: 4, rows: 3 },
+    Detail { in_full: 1, findings: 3, rows: 0 },
+    Detail { in_full: 1, findings: 1, rows: 0 },
+    Detail { in_full: 0, findings: 1, rows: 0 },
+];
 
 impl Report for DrainPreflight {
     fn page(&self, wide: bool) -> Page {
-        let headline = headline(self, wide);
-        let mut page = Page::new(format!("Drain of {}", words::nodes(&self.nodes)));
-        let said = headline.text.clone();
-        page.section("", [headline.into(), Block::Loads(self.node_loads.clone())]);
-        page.section("", command_to_run(self).map(ways::command));
-        if command_to_run(self) == Some(&self.drain_command) && self.worst().is_none() {
-            let after = format!("After the work on {}:", words::nodes(&self.nodes));
-            page.section("", [Prose::text(after).into(), ways::command(self.uncordon.clone())]);
-        }
-        let helped = command_to_run(self).is_some();
-        page.section("Way out", ways::blocks(self, helped, wide));
-        let items = entries(self, &said, wide);
-        let changed = self.ways.first().is_some_and(|way| !way.before.is_empty());
-        let mut findings = Vec::from_iter(changed.then(|| Prose::text(AS_IT_IS).into()));
-        if !items.is_empty() {
-            findings.push(Block::Findings(items));
-            page.section("Findings", findings);
-        }
-        page.section("Nodes", [nodes(self).into()]);
-        page.section("Pods", evictions::blocks(self, wide));
-        page.section("Models", models::blocks(&self.models, &self.moving));
-        page.section("Unserved", [unserved(self, wide).into()]);
         if wide {
-            page.section("Leaders", [leaders(self).into()]);
+            return page(self, WIDE);
         }
-        // What to do says it where all is well, and nobody goes on after a drain that does not end.
-        let goes_on = self.drain.outcome == DrainOutcome::Finishes && self.worst().is_some();
-        if wide || goes_on && self.header.provided.is_none() {
-            page.section("Afterwards", next_node::blocks(self, wide));
-        }
-        let reboot = self.reboot.line().filter(|_| self.reboot.verdict != Verdict::Unsafe);
-        page.section("Reboot", reboot.map(Block::from));
-        page.not_assessed(&self.not_assessed);
-        // Nothing is created where no pod goes.
-        let idle = self.gone().count() == 0 && self.worst().is_none();
-        let assumed = self.header.assumed.iter().filter(|assumed| assumed.given || !idle);
-        page.assumed(&assumed.cloned().collect::<Vec<_>>());
-        let shown = [self.ways.first().map(|way| &way.drain_command), command_to_run(self)];
-        if !shown.contains(&Some(&self.drain_command)) {
-            let label = "Predicted for".to_owned();
-            page.section("", [Block::Command { label, command: self.drain_command.clone() }]);
-        }
-        page
+        let mut pages = LESS_AND_LESS.into_iter().map(|detail| page(self, detail));
+        pages.find(terminal::fits_on_one_screen).unwrap_or_else(|| page(self, LEAST))
     }
 
     /// The pods that go, in the order in which they go; without namespaces, as kubectl's `-o name`.
@@ -120,132 +100,121 @@ impl DrainPreflight {
     }
 }
 
-/// The finding that what to do is about, where there is no way out that helps against all.
-fn to_fix(doc: &DrainPreflight) -> Option<&Finding> {
-    let worst = doc.worst().filter(|_| doc.ways.is_empty())?;
-    // The one that the first line tells of comes first.
-    let told = doc.findings.iter().find(|finding| finding.message == doc.drain.why);
-    let worst = told.unwrap_or(worst);
-    // Where nothing helps against the worst, something does against another; what helps before the
-    // drain comes first.
-    let helped =
-        |finding: &&Finding| finding.severity > Severity::Info && !finding.remedy.text.is_empty();
-    let all = || std::iter::once(worst).chain(&doc.findings).filter(helped);
-    all()
-        .find(|finding| matches!(finding.remedy.helps, Helps::First | Helps::Before))
-        .or_else(|| all().next())
-        .or(Some(worst))
-}
-
-/// The command that what to do ends with.
-fn command_to_run(doc: &DrainPreflight) -> Option<&String> {
-    match to_fix(doc) {
-        Some(finding) if losses::together(doc, finding) => None,
-        Some(finding) => finding.remedy.command.as_ref(),
-        None if doc.worst().is_none() && doc.header.provided.is_none() => Some(&doc.drain_command),
-        None => None,
+fn page(doc: &DrainPreflight, detail: Detail) -> Page {
+    let wide = detail == WIDE;
+    let headline = first_lines::headline(doc, wide);
+    let mut said = headline.notes.iter().fold(headline.text.clone(), |all, note| all + &note.text);
+    let mut page = Page::new(format!("Drain of {}", words::nodes(&doc.nodes)));
+    page.section("", [headline.into(), Block::Loads(doc.node_loads.clone())]);
+    let go_ahead = doc.worst().is_none() && doc.header.provided.is_none();
+    if go_ahead {
+        let after = Prose::text(format!("After the work on {}:", words::nodes(&doc.nodes)));
+        page.section(
+            "",
+            [ways::command(&doc.drain_command), after.into(), ways::command(&doc.uncordon)],
+        );
     }
-}
-
-fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
-    let mut notes = Vec::from_iter(if_it_finishes(doc).map(Prose::text));
-    // The drain may be safe, and the work after it not.
-    notes.extend(doc.reboot.line().filter(|_| doc.reboot.verdict == Verdict::Unsafe));
-    notes.push(Prose::labelled(TO_DO, to_do(doc)));
-    notes.extend(summary(doc).filter(|_| doc.worst().is_none()).map(Prose::text));
-    notes.extend(cordoned_before(doc).map(Prose::text));
-    notes.extend(OtherDrainer::notes(&doc.other_drainers));
-    notes.extend(page::origin(&doc.header, wide).map(Prose::text));
-    Headline {
-        verdict: doc.verdict,
-        accepted: accepted(&doc.findings).next().is_some(),
-        text: reason(doc),
-        notes,
+    page.section("Way out", ways::blocks(doc, wide));
+    let fix = first_lines::to_fix(doc).map(|finding| &finding.remedy);
+    if wide || detail.in_full > 0 && fix.is_none_or(|fix| fix.command.is_none()) {
+        // What a finding says stands there, with its own fix.
+        let new = |reason: &&String| doc.findings.iter().all(|finding| finding.message != **reason);
+        page.section(
+            "Way out",
+            ways::why_not(doc.no_way_out.iter().filter(new), doc.ways.is_empty(), wide),
+        );
+        said.extend(doc.no_way_out.iter().filter(new).take(2).cloned());
     }
-}
+    let (items, rest) = entries(doc, &said, detail);
+    said.extend(items.iter().flat_map(|item| item.facts.iter().chain([&item.message])).cloned());
 
-/// The findings, worst first; unless `wide`, one entry for all workloads that lose pods alike.
-fn entries(doc: &DrainPreflight, said: &str, wide: bool) -> Vec<Item> {
-    let alone = |finding: &&Finding| {
-        wide || finding.code != Code::DaemonSetPods && !losses::told(doc, finding)
+    let changed = doc.ways.first().is_some_and(|way| !way.as_it_is) && !items.is_empty();
+    let label = changed.then(|| Prose::text("Without these commands:").into());
+    let items = (!items.is_empty()).then_some(Block::Findings(items));
+    page.section("Findings", label.into_iter().chain(items).chain(rest.map(Block::from)));
+    if let Some(fix) = fix.filter(|_| !wide) {
+        page.fix_on_top(fix);
+    }
+    if detail.rows > 0 {
+        page.section("Nodes", [nodes(doc, wide).into()]);
+        page.section("Models", models::blocks(&doc.models, &doc.moving, wide));
+    }
+    if detail != LEAST {
+        page.section("Pods", evictions::blocks(doc, &said, detail.rows, wide));
+    }
+    if wide {
+        page.section("No endpoints", [unserved(doc).into()]);
+        page.section("Leaders", [leaders(doc).into()]);
+        page.section("Afterwards", next_node::blocks(doc));
+    }
+    page.not_assessed(&doc.not_assessed);
+    // Nothing is created where no pod goes.
+    let idle = doc.gone().count() == 0 && doc.worst().is_none();
+    let assumed = doc.header.assumed.iter().filter(|assumed| assumed.given || !idle);
+    page.assumed(&assumed.cloned().collect::<Vec<_>>());
+    let shown = match doc.ways.first() {
+        Some(way) => !wide || way.drain_command == doc.drain_command,
+        None => go_ahead || fix.is_some_and(|fix| fix.command.as_ref() == Some(&doc.drain_command)),
     };
-    let mut items = page::items(doc.findings.iter().filter(alone).collect(), said, wide);
-    if !wide {
-        items.extend(losses::items(doc));
-        items.sort_by_key(|item| (item.accepted, Reverse(item.severity), item.code.as_str()));
+    if !shown {
+        let label = "Predicted for".to_owned();
+        page.section("", [Block::Command { label, command: doc.drain_command.clone() }]);
     }
-    // What to do is said on top: by the way out about all findings.
-    let on_top = to_fix(doc).filter(|finding| !losses::together(doc, finding));
-    let on_top = on_top.map(words::subject);
-    for item in items.iter_mut().filter(|item| !wide && item.severity > Severity::Info) {
-        if !doc.ways.is_empty() || on_top.as_ref() == Some(&item.subject) {
-            item.remedy = Remedy::default();
-            item.commands.clear();
-        }
-    }
-    // The commands of a way out take their room.
-    let most = if doc.ways.is_empty() { 5 } else { 2 };
-    if wide { items } else { on_one_screen(doc, items, most) }
+    page
 }
 
-/// So many findings are told in full; of more the first alone.
-const IN_FULL: usize = 3;
-
-/// Of many findings the first in full, of the others what they are about, `most` in all and no notes.
-fn on_one_screen(doc: &DrainPreflight, items: Vec<Item>, most: usize) -> Vec<Item> {
-    if items.len() <= IN_FULL {
-        return items;
+/// The findings, first that of the first line; and a line on those that are left out.
+fn entries(doc: &DrainPreflight, said: &str, detail: Detail) -> (Vec<Item>, Option<Prose>) {
+    if detail == WIDE {
+        return (page::items(doc.findings.iter().collect(), said, true), None);
     }
-    let mut shown: Vec<Item> = Vec::new();
-    for mut item in items {
-        let told =
-            shown.iter().any(|other| (other.code, &other.subject) == (item.code, &item.subject));
-        let lost = matches!(item.code, Code::LocalData | Code::JobInterrupted);
-        if told || item.severity == Severity::Info && !item.accepted && !lost {
-            continue;
-        }
-        item.facts.truncate(1);
-        if shown.is_empty() {
-            item.explain = Some(format!("kubectl gpustack-ha explain {}", item.code.as_str()));
-        } else {
-            item.remedy = Remedy::default();
-            item.commands.clear();
-            item.facts.clear();
-            item.why.clear();
-            item.explain = None;
-        }
-        shown.push(item);
-    }
-    if shown.len() > most {
-        let rest = shown.split_off(most - 1);
-        let subject = more_findings(doc, &shown);
-        let last = rest.into_iter().next();
-        shown.extend(last.map(|item| Item { subject, message: String::new(), ..item }));
-    }
-    shown
-}
-
-/// How many findings worse than information are left, and their codes.
-fn more_findings(doc: &DrainPreflight, shown: &[Item]) -> String {
-    let told = |finding: &&Finding| {
-        let subject = words::subject(finding);
-        shown.iter().any(|item| (item.code, &item.subject) == (finding.code, &subject))
+    let lead = first_lines::lead(doc);
+    let others = doc.findings.iter().filter(|finding| Some(*finding) != lead);
+    let news = lead.into_iter().chain(others).filter(|finding| is_news(doc, finding, said));
+    let mut items = page::items(news.collect(), said, false);
+    items.extend(losses::items(doc));
+    let leads = |item: &Item| {
+        lead.is_some_and(|lead| (lead.code, lead.severity) == (item.code, item.severity))
     };
-    let worse = doc.findings.iter().filter(|finding| finding.severity > Severity::Info);
-    let left: Vec<&Finding> = worse.filter(|finding| !told(finding)).collect();
-    let codes: BTreeSet<&str> = left.iter().map(|finding| finding.code.as_str()).collect();
-    let codes = Vec::from_iter(codes).join(", ");
-    match left.len() {
-        0 => "-o wide shows more information".to_owned(),
-        more => format!("{more} more ({codes}): -o wide shows all findings"),
+    items.sort_by_key(|item| (!leads(item), Reverse(item.severity), item.accepted));
+    let rest = items.split_off(items.len().min(detail.findings));
+    for (place, item) in items.iter_mut().enumerate() {
+        if words::says(said, &item.message) {
+            item.message.clear();
+        }
+        item.facts.retain(|fact| !words::says(said, fact));
+        // A way out is the fix of all findings.
+        if place >= detail.in_full || !doc.ways.is_empty() {
+            (item.remedy, item.commands) = Default::default();
+        }
+        if place >= detail.in_full {
+            (item.why, item.facts, item.explain) = Default::default();
+        }
+    }
+    let codes = BTreeSet::from_iter(rest.iter().map(|item| item.code.as_str().to_owned()));
+    let more = format!("More findings with -o wide: {}.", some_of(&Vec::from_iter(codes), NAMED));
+    (items, (!rest.is_empty()).then(|| Prose::text(more)))
+}
+
+/// Whether a finding says something that no other part of the page does.
+fn is_news(doc: &DrainPreflight, finding: &Finding, said: &str) -> bool {
+    let worse = |other: &Finding| other.counts() && other.object == finding.object;
+    match finding.code {
+        _ if losses::told(doc, finding) => false,
+        _ if finding.severity > Severity::Info => true,
+        Code::DaemonSetPods | Code::NodeAlreadyCordoned | Code::SingleReplica => false,
+        Code::LocalData => true,
+        Code::ServiceUnserved => !doc.losses.iter().any(WorkloadLoss::is_down),
+        _ => !words::says(said, &finding.message) && !doc.findings.iter().any(worse),
     }
 }
 
 /// Node by node, where there are several.
-fn nodes(doc: &DrainPreflight) -> Table {
+fn nodes(doc: &DrainPreflight, wide: bool) -> Table {
     let mut table = Table::new(&["NODE", "OUTCOME", "WHY"], 2);
     let nodes = &doc.drain.per_node;
-    for node in nodes.iter().filter(|_| nodes.len() > 1) {
+    let news = wide || doc.drain.outcome != DrainOutcome::Finishes;
+    for node in nodes.iter().filter(|_| news && nodes.len() > 1) {
         let outcome = match node.certainty {
             Certainty::Certain => node.outcome.as_str().to_owned(),
             Certainty::Possible => format!("{} (possible)", node.outcome.as_str()),
@@ -255,7 +224,7 @@ fn nodes(doc: &DrainPreflight) -> Table {
             vec![
                 Cell::new(&node.node),
                 Cell::new(outcome).tinted(tint),
-                Cell::new(node.why.as_deref().unwrap_or_default()),
+                Cell::new(node.why.as_deref().filter(|why| **why != doc.drain.why).unwrap_or("-")),
             ],
             vec![],
         );
@@ -263,19 +232,11 @@ fn nodes(doc: &DrainPreflight) -> Table {
     table
 }
 
-/// Of more webhooks and APIs the findings tell alone.
-const SERVED: usize = 2;
-
-fn unserved(doc: &DrainPreflight, wide: bool) -> Table {
+fn unserved(doc: &DrainPreflight) -> Table {
     let mut table = Table::new(&["NO ENDPOINTS", "UNTIL", "SERVICE"], 1);
-    // Findings tell of the workloads behind plain Services.
-    let rows = doc.unserved.iter().filter(|row| wide || row.what != ServedKind::Service);
-    let many = !wide && rows.clone().count() > SERVED;
-    for row in rows.filter(|_| !many) {
-        let blast = (!row.blast.is_empty()).then(|| {
-            let blast = if wide { row.blast.join("; ") } else { some_of(&row.blast, NAMED) };
-            format!("rejected until then: {blast}")
-        });
+    for row in &doc.unserved {
+        let blast = (!row.blast.is_empty())
+            .then(|| format!("rejected until then: {}", row.blast.join("; ")));
         let name = format!("{}/{}", served(row.what), row.name);
         let service = row.service.as_deref().unwrap_or_default();
         let tint = (row.until != Until::Already)
@@ -302,134 +263,6 @@ fn leaders(doc: &DrainPreflight) -> Table {
     table
 }
 
-/// What to do, in one sentence.
-fn to_do(doc: &DrainPreflight) -> String {
-    let nodes = words::nodes(&doc.nodes);
-    if let (None, Some(reminder)) = (doc.worst(), reminder(&doc.findings)) {
-        return reminder;
-    }
-    if let Some(way) = ways::to_do(doc) {
-        return way;
-    }
-    let given = doc.header.assumed.iter().any(|assumed| assumed.given);
-    let first = if given { "make this change, then " } else { "" };
-    match to_fix(doc) {
-        Some(finding) if losses::together(doc, finding) => {
-            let text = match finding.code {
-                Code::SingleReplica => losses::help(doc, finding),
-                _ => finding.remedy.alone(),
-            };
-            sentence(&format!("{text} (see below)"))
-        }
-        Some(finding) => match &finding.remedy.command {
-            Some(_) => format!("{}:", finding.remedy.alone()),
-            None => sentence(finding.remedy.alone()),
-        },
-        None => {
-            let when = match doc.after.next_node_may_follow {
-                true => next_node::soon(doc),
-                false => next_node::condition(doc).map(|condition| format!("when {condition}")),
-            };
-            let next = match when {
-                Some(when) => format!("Check the next node {when}."),
-                None => "Then check the next node.".to_owned(),
-            };
-            format!("{first}run the command below, do your work, and uncordon {nodes}. {next}")
-        }
-    }
-}
-
-/// How the drain ends, and why the verdict is what it is.
-fn reason(doc: &DrainPreflight) -> String {
-    if let Some(provided) = &doc.header.provided {
-        return otherwise(doc, provided);
-    }
-    let start = outcome_in_words(&doc.nodes, doc.drain.outcome, doc.drain.certainty);
-    // A drain that finishes is no reason for a bad verdict: the worst finding is.
-    match doc.worst() {
-        Some(finding) if doc.drain.outcome == DrainOutcome::Finishes => {
-            match losses::cost(doc, finding) {
-                Some(cost) => format!("{start}, but {cost}"),
-                None => format!("{start}, but {}", sentence(&finding.message)),
-            }
-        }
-        None if doc.losses.iter().all(|loss| loss.lowest > 0) && doc.gone().count() > 0 => {
-            let mut gone = doc.gone();
-            let open = gone.any(|row| row.replacement.outcome == ReplacementOutcome::Unknown);
-            let open = if open { " Whether they are replaced is not known." } else { "" };
-            format!("{start}: {}, and no workload loses its last Ready pod.{open}", doc.drain.why)
-        }
-        _ => format!("{start}: {}", sentence(&doc.drain.why)),
-    }
-}
-
-/// What holds if what is missing changes nothing, and what that takes.
-fn otherwise(doc: &DrainPreflight, provided: &Provided) -> String {
-    let outcome = provided.outcome.unwrap_or(DrainOutcome::Finishes);
-    let start = outcome_in_words(&doc.nodes, outcome, Certainty::Certain);
-    let but = provided.why.as_ref().map(|why| format!(" Even then: {}", sentence(why)));
-    format!("{start}, provided that {}.{}", provided.conditions(), but.unwrap_or_default())
-}
-
-fn outcome_in_words(nodes: &[String], outcome: DrainOutcome, certainty: Certainty) -> String {
-    let nodes = words::nodes(nodes);
-    let (certain, possible) = match outcome {
-        DrainOutcome::Finishes => ("finishes", "finishes"),
-        DrainOutcome::NotReached => ("does not begin", "may not begin"),
-        DrainOutcome::Refused => ("is refused", "may be refused"),
-        DrainOutcome::Fails => ("fails", "may fail"),
-        DrainOutcome::Hangs => ("hangs", "may hang"),
-        DrainOutcome::Unknown => return format!("Cannot tell whether draining {nodes} finishes"),
-    };
-    format!("Draining {nodes} {}", if certainty == Certainty::Certain { certain } else { possible })
-}
-
-/// The workloads that have no Ready pod at some moment.
-fn without_ready_pod(doc: &DrainPreflight) -> Vec<String> {
-    let away = doc.losses.iter().filter(|loss| loss.lowest == 0);
-    away.map(|loss| loss.name.clone()).collect()
-}
-
-/// That somebody may have cordoned nodes for work of their own, which the uncordon would end.
-fn cordoned_before(doc: &DrainPreflight) -> Option<String> {
-    let is = if doc.cordoned.len() == 1 { "is" } else { "are" };
-    let names = some_in_words(&doc.cordoned, NAMED);
-    (!doc.cordoned.is_empty())
-        .then(|| format!("{names} {is} cordoned already: see that no one else works there."))
-}
-
-/// What a drain takes down that may hang, and for which there is no way: it may as well finish.
-fn if_it_finishes(doc: &DrainPreflight) -> Option<String> {
-    let may = doc.drain.certainty == Certainty::Possible
-        && doc.drain.outcome != DrainOutcome::Finishes
-        && doc.ways.is_empty();
-    let away = doc.losses.iter().filter(|loss| loss.lowest == 0 || loss.after.least == 0);
-    let away: Vec<Downtime> = away.map(Downtime::of).collect();
-    let down = || downtime::in_short(&away);
-    (may && !away.is_empty()).then(|| format!("Besides, {}.", down()))
-}
-
-/// What else a drain does against which nothing speaks.
-fn summary(doc: &DrainPreflight) -> Option<String> {
-    let away = without_ready_pod(doc);
-    let down = (!away.is_empty()).then(|| {
-        format!("{} may have no Ready pod until its replacement is Ready.", some_in_words(&away, 2))
-    });
-    let lacks = |loss: &&WorkloadLoss| loss.before < loss.wanted && 2 * loss.lowest <= loss.wanted;
-    let few = doc.losses.iter().filter(|loss| loss.lowest > 0).find(lacks).map(|loss| {
-        let WorkloadLoss { name, lowest, wanted, .. } = loss;
-        format!("{name} lacks replicas already, and has {lowest} of {wanted} during the drain.")
-    });
-    let leaders = match doc.leaders.len() {
-        0 => None,
-        1 => Some("1 leader election moves to another pod.".to_owned()),
-        several => Some(format!("{several} leader elections move to other pods.")),
-    };
-    let said: Vec<String> =
-        down.into_iter().chain(ways::jobs_again(doc)).chain(few).chain(leaders).collect();
-    (!said.is_empty()).then(|| said.join(" "))
-}
-
 const fn served(what: ServedKind) -> &'static str {
     match what {
         ServedKind::Webhook => "webhook",
@@ -443,7 +276,7 @@ fn until(row: &UnservedRow) -> String {
     let mut text = match row.until {
         Until::Already => "already down before the drain",
         Until::ReplacementReady => "its replacement is Ready",
-        Until::Uncordon => "the uncordon",
+        Until::Uncordon => "you uncordon the node",
         Until::Never => "you fix it",
     }
     .to_owned();
@@ -467,7 +300,7 @@ fn gap(row: &LeaderRow) -> String {
 mod tests {
     use super::super::documents;
     use super::super::style::Style;
-    use super::super::terminal;
+
     use super::*;
     use crate::findings::finding::{Severity, Verdict};
     use crate::text::width;
@@ -582,9 +415,7 @@ mod tests {
         }
         let text = shown(&doc, 100, false);
         assert!(
-            text.contains(
-                "201 more pods are recreated on other nodes. 4 DaemonSet pods and 3 static pods stay."
-            ),
+            text.contains("202 pods are evicted. 4 DaemonSet pods and 3 static pods stay."),
             "{text}"
         );
         assert!(text.contains("blocked") && text.lines().count() <= 40, "{text}");
@@ -616,7 +447,7 @@ mod tests {
         );
         doc.drain.certainty = Certainty::Possible;
         assert!(first(&doc).starts_with("UNSAFE   Draining cp-1 may hang: "));
-        doc.drain.outcome = DrainOutcome::Finishes;
+        (doc.drain.outcome, doc.drain.certainty) = (DrainOutcome::Finishes, Certainty::Certain);
         assert!(
             first(&doc).starts_with("UNSAFE   Draining cp-1 finishes, but kueue-manager-pdb wants")
         );

@@ -46,7 +46,8 @@ pub fn drains(doc: &DrainPreflights) -> Vec<Metric> {
         },
         Metric {
             name: "gpustack_ha_drain_outcome",
-            help: "How kubectl drain of the node alone ends in the worst case, and whether it always does.",
+            help: "How kubectl drain of the node alone ends in the worst case, and whether it \
+                always does.",
             series: rows()
                 .map(|row| {
                     one([
@@ -59,7 +60,8 @@ pub fn drains(doc: &DrainPreflights) -> Vec<Metric> {
         },
         Metric {
             name: "gpustack_ha_drain_cause",
-            help: "How many objects give the node its verdict for this reason. The labels name the first.",
+            help: "How many objects give the node its verdict for this reason. The labels name \
+                the first.",
             series: causes(&doc.findings, |finding| verdict(finding.node.as_deref()?)),
         },
         read_at(&doc.header),
@@ -75,7 +77,8 @@ pub fn held(doc: &StuckNodes) -> Vec<Metric> {
     vec![
         Metric {
             name: "gpustack_ha_node_held",
-            help: "A node that is cordoned, being drained or deleted; how far that is, and who does it, as labels.",
+            help: "A node that is cordoned, being drained or deleted; how far that is, and who \
+                does it, as labels.",
             series: series.collect(),
         },
         read_at(&doc.header),
@@ -95,12 +98,14 @@ pub fn verification(doc: &Verification) -> Vec<Metric> {
         },
         Metric {
             name: "gpustack_ha_verify_survives_any_node",
-            help: "Whether the install survives the loss of any one node. Absent where that is not known.",
+            help: "Whether the installation survives the loss of any one node. Absent where \
+                that is not known.",
             series: survives.into_iter().collect(),
         },
         Metric {
             name: "gpustack_ha_verify_cause",
-            help: "How many objects give verify its verdict for this reason. The labels name the first.",
+            help: "How many objects give verify its verdict for this reason. The labels name \
+                the first.",
             series: causes(&doc.findings, |_| Some(doc.verdict)),
         },
         read_at(&doc.header),

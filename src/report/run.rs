@@ -12,9 +12,10 @@ use crate::findings::outcome::DrainOutcome;
 use super::accepted::{accepted, reminder};
 use super::document::{DrainResult, EvictionRow, Header, Span, Way, WorkloadLoss};
 use super::downtime::Downtime;
-use super::page::{self, Block, Headline, Page, Prose, Report, TO_DO};
+use super::page::{self, Block, Headline, Page, Prose, RESULT, Report, TO_DO};
 use super::style::Tint;
 use super::table::{Cell, Table};
+use super::ways::{self, command};
 use super::words::{NAMED, counted, sentence, some_of};
 
 /// What `--by` prints.
@@ -171,7 +172,7 @@ impl ForcedPod {
     pub fn of(row: &EvictionRow) -> Self {
         Self {
             namespace: row.namespace.clone(),
-            pod: row.pod.trim_end_matches('+').to_owned(),
+            pod: row.first_name().to_owned(),
             node: row.node.clone(),
             budgets: row.budgets.clone(),
         }
@@ -229,12 +230,18 @@ impl Report for DrainerRun {
             others.for_each(|item| item.remedy = Remedy::default());
         }
         page.items(items);
+        if let Some(finding) = lost(self).or(Finding::deciding(&self.findings))
+            && self.ways.is_empty()
+            && !wide
+        {
+            page.fix_on_top(&finding.remedy);
+        }
         page.not_assessed(&self.not_assessed);
         page.assumed(&self.header.assumed);
         page.section(
             "",
             [Prose::text(format!(
-                "Predicted for {}; --by kubectl for your own drain.",
+                "Predicted for {}. For your own drain, use --by kubectl.",
                 self.by.title
             ))
             .into()],
@@ -310,8 +317,8 @@ impl DrainerRun {
                 let budgets = self.forced.iter().all(|pod| !pod.budgets.is_empty());
                 let how = match pods.len() {
                     _ if !budgets => "anyway",
-                    1 => "past its disruption budget",
-                    _ => "past their disruption budgets",
+                    1 => "despite its PDB",
+                    _ => "despite their PDBs",
                 };
                 format!("{who} {finishes}, but deletes {all} {how}{after}")
             }
@@ -320,11 +327,12 @@ impl DrainerRun {
                 match self.extra_nodes {
                     0 => format!("{who} {finishes}, and {kept}"),
                     _ => format!(
-                        "{who} {finishes}: each new node is Ready before an old one is drained, and {kept}"
+                        "{who} {finishes}, and {kept}. Each new node is Ready before an old \
+                            one is drained"
                     ),
                 }
             }
-            _ => format!("{who} {finishes}, but: {why}"),
+            _ => format!("{who} {finishes}, but {why}"),
         }
     }
 }
@@ -333,11 +341,8 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
     let mut text = sentence(&doc.answer());
     let all = doc.nodes.len();
     let stops = matches!(doc.drain.outcome, DrainOutcome::Fails | DrainOutcome::Hangs);
-    if stops && all > 1 && doc.by.end != "skips" {
-        let done = match doc.done {
-            Span { least, most } if least == most => least.to_string(),
-            Span { least, most } => format!("{least} to {most}"),
-        };
+    if stops && doc.header.provided.is_none() && all > 1 && doc.by.end != "skips" {
+        let done = doc.done.to_string();
         let (old, done_with) = match doc.by.old_node {
             "gone" => ("old nodes", "replaced"),
             _ => ("nodes", "done"),
@@ -345,26 +350,25 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
         let is = if done == "1" { "is" } else { "are" };
         text.push_str(&format!(" {done} of the {all} {old} {is} {done_with} by then."));
     }
-    if lost(doc).is_some() {
+    if lost(doc).is_some_and(|lost| doc.lost_data.len() > 1 || lost.message != doc.drain.why) {
         let claims = counted(doc.lost_data.len(), "claim");
-        text.push_str(&format!(" The data of {claims} is lost with the old disks."));
+        text.push_str(&format!(" In all, the old disks hold the data of {claims}, which is lost."));
     }
     let mut notes = Vec::new();
     let way = doc.ways.first();
     if let Some(reminder) = reminder(&doc.findings) {
         notes.push(Prose::labelled(TO_DO, reminder));
     } else if let Some(way) = way {
-        let down = super::ways::down(way);
         let lines = match way.before.len() {
-            1 => "this command".to_owned(),
-            several => format!("these {several} commands"),
+            1 => "the command".to_owned(),
+            several => format!("the {several} commands"),
         };
-        notes.push(Prose::labelled(TO_DO, format!("run {lines} before it begins. {down}")));
+        notes.push(Prose::labelled(TO_DO, format!("run {lines} below before it begins.")));
+        notes.push(Prose::labelled(RESULT, ways::result(way)));
     } else if let Some(finding) = lost(doc).or(Finding::deciding(&doc.findings))
         && !finding.remedy.text.is_empty()
     {
-        let below = if finding.remedy.command.is_some() { " (below)" } else { "" };
-        notes.push(Prose::labelled(TO_DO, sentence(&format!("{}{below}", finding.remedy.alone()))));
+        notes.push(Prose::labelled(TO_DO, finding.remedy.to_do()));
     }
     if let Some((all, selector)) = &doc.whole_pool {
         let text = format!(
@@ -388,23 +392,19 @@ fn lost(doc: &DrainerRun) -> Option<&Finding> {
     findings.find(|finding| finding.code == Code::LocalData && finding.severity == Severity::Unsafe)
 }
 
-fn command(line: &str) -> Block {
-    Block::Command { label: String::new(), command: line.to_owned() }
-}
-
 fn ways(doc: &DrainerRun, wide: bool) -> Vec<Block> {
     let mut blocks = Vec::new();
     if let Some(way) = doc.ways.first() {
-        blocks.extend(super::ways::goes_down(way, wide));
-        blocks.extend(way.before.iter().map(|line| command(line)));
+        blocks.extend(ways::goes_down(way, wide));
+        blocks.extend(way.before.iter().map(command));
         if !way.after.is_empty() {
             blocks.push(Prose::text("Once it has ended:").into());
-            blocks.extend(way.after.iter().map(|line| command(line)));
+            blocks.extend(way.after.iter().map(command));
         }
     }
     // What decides the answer is said above.
     let reasons = doc.no_way_out.iter().filter(|reason| !doc.drain.why.contains(*reason));
-    blocks.extend(super::ways::why_not(reasons, doc.ways.is_empty(), wide));
+    blocks.extend(ways::why_not(reasons, doc.ways.is_empty(), wide));
     blocks
 }
 
@@ -414,7 +414,7 @@ fn settings(doc: &DrainerRun) -> Vec<Block> {
         let start = if doc.ways.is_empty() { "You can" } else { "Or" };
         let end = if setting.command.is_some() { ":" } else { "." };
         blocks.push(Prose::text(format!("{start} {}{end}", setting.text)).into());
-        blocks.extend(setting.command.iter().map(|line| command(line)));
+        blocks.extend(setting.command.iter().map(command));
     }
     blocks
 }
@@ -423,7 +423,7 @@ fn settings(doc: &DrainerRun) -> Vec<Block> {
 const MANY: usize = 10;
 
 fn steps(doc: &DrainerRun, wide: bool) -> Table {
-    let mut table = Table::new(&["NODE", "DRAIN", "EVICTED", "FORCED", "NO ROOM"], 3);
+    let mut table = Table::new(&["NODE", "DRAIN", "EVICTED", "FORCED", "PENDING"], 3);
     let bad = |step: &&RunStep| step.outcome != DrainOutcome::Finishes || step.forced > 0;
     let all = wide || doc.steps.len() <= MANY;
     let shown = doc.steps.iter().filter(|step| all || bad(step));
@@ -435,11 +435,7 @@ fn steps(doc: &DrainerRun, wide: bool) -> Table {
             (_, Certainty::Certain) => "stops it".to_owned(),
             (_, Certainty::Possible) => "may stop it".to_owned(),
         };
-        let pending = match step.pending_pods {
-            Span { most: 0, .. } => "-".to_owned(),
-            Span { least, most } if least == most => most.to_string(),
-            Span { least, most } => format!("{least} to {most}"),
-        };
+        let pending = step.pending_pods.to_string();
         table.push(
             vec![
                 Cell::new(step.nodes.join(", ")),
@@ -472,7 +468,7 @@ fn notes(doc: &DrainerRun) -> Vec<Block> {
             match doc.waits_minutes {
                 Span { least, most } if least == most => format!("{} in all", time(most)),
                 Span { least, most } => format!(
-                    "{} to {}, as the pod may move to a node whose turn is still to come",
+                    "{} to {}, as the pod may move to a node that is drained later",
                     time(least),
                     time(most)
                 ),
@@ -482,7 +478,7 @@ fn notes(doc: &DrainerRun) -> Vec<Block> {
     let kind =
         doc.node_type.as_ref().map_or_else(|| "node".to_owned(), |kind| format!("{kind} node"));
     if doc.extra_nodes > 0 {
-        notes.push(("Room", format!("{} more for a while", counted(doc.extra_nodes, &kind))));
+        notes.push(("Added during the run", counted(doc.extra_nodes, &kind)));
     }
     if !doc.pending.is_empty() {
         let help = match doc.more_nodes {
@@ -495,10 +491,10 @@ fn notes(doc: &DrainerRun) -> Vec<Block> {
         notes.push(("Lost with the old disks", some_of(&doc.lost_data, NAMED)));
     }
     if !doc.daemon_sets.is_empty() {
-        notes.push(("DaemonSet pods that go, too", some_of(&doc.daemon_sets, NAMED)));
+        notes.push(("DaemonSets that are evicted, too", some_of(&doc.daemon_sets, NAMED)));
     }
     if doc.moved_again > 0 {
-        notes.push(("Moves again", counted(doc.moved_again, "pod")));
+        notes.push(("Evicted more than once", counted(doc.moved_again, "pod")));
     }
     notes.into_iter().map(|(label, text)| Prose::labelled(label, sentence(&text)).into()).collect()
 }

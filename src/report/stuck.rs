@@ -10,11 +10,11 @@ use crate::text::shell::shell_quote;
 
 use super::accepted::{accepted, reminder};
 use super::document::{Header, Way};
-use super::downtime;
 use super::page::{self, Block, Headline, Page, Prose, Report, TO_DO};
 use super::prometheus::{self, Metric};
 use super::style::Tint;
 use super::table::{Cell, NONE, Table};
+use super::ways::{self, command};
 use super::words::{NAMED, counted, sentence, some_of, span};
 
 /// What `stuck` prints.
@@ -209,9 +209,9 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
     let text = match said.as_slice() {
         [] if doc.nodes.is_empty() => "No node is cordoned, or being drained or deleted".to_owned(),
         [] => format!(
-            "No drain is stuck; {} at work",
+            "No drain is stuck. {} in progress",
             match doc.nodes.len() {
-                1 => "one is".to_owned(),
+                1 => "One is".to_owned(),
                 several => format!("{several} are"),
             }
         ),
@@ -233,11 +233,11 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
 fn to_do(doc: &StuckNodes) -> Option<String> {
     let stuck = || doc.nodes.iter().filter(|node| node.state == HeldState::Stuck);
     if stuck().any(|node| !node.ways.is_empty()) {
-        return Some("run the commands below; the drain then goes on.".to_owned());
+        return Some("run the commands below. The drain then continues.".to_owned());
     }
     let open = doc.findings.iter().find(|finding| finding.severity > Severity::Info);
     if let Some(finding) = open {
-        return Some(sentence(&format!("{} (below)", finding.remedy.alone())));
+        return Some(finding.remedy.to_do());
     }
     let broken = of(doc, HeldState::BrokenOff);
     let node = broken.first()?;
@@ -305,24 +305,22 @@ fn since(node: &HeldNode) -> String {
     }
 }
 
-fn command(line: &str) -> Block {
-    Block::Command { label: String::new(), command: line.to_owned() }
-}
-
 fn way_out(node: &HeldNode, wide: bool) -> Vec<Block> {
     let mut blocks = Vec::new();
     let shown = if wide { node.ways.len() } else { 1 };
     for way in node.ways.iter().take(shown) {
-        let down = downtime::in_short(&way.downtime);
-        blocks.push(Prose::text(format!("For {} ({down}):", node.node)).into());
-        blocks.extend(way.before.iter().map(|line| command(line)));
+        blocks.push(
+            Prose::text(format!("With these commands for {}, {}", node.node, ways::result(way)))
+                .into(),
+        );
+        blocks.extend(way.before.iter().map(command));
         if node.by.is_none_or(|by| by == "kubectl") {
             blocks.push(Prose::text("If kubectl drain does not run any more:").into());
             blocks.push(command(&way.drain_command));
         }
         if !way.after.is_empty() {
             blocks.push(Prose::text(format!("After the work on {}:", node.node)).into());
-            blocks.extend(way.after.iter().map(|line| command(line)));
+            blocks.extend(way.after.iter().map(command));
         }
     }
     if node.ways.is_empty() && !node.no_way_out.is_empty() {

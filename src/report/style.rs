@@ -1,5 +1,6 @@
 //! How a terminal wants its output.
 
+use crate::findings::finding::Verdict;
 use std::io::IsTerminal;
 
 use anstream::{AutoStream, ColorChoice};
@@ -75,6 +76,18 @@ impl Style {
             Some(Tint::Unknown) => text.magenta().bold().to_string(),
             Some(Tint::Bad) => text.red().bold().to_string(),
             Some(Tint::Faint) => text.dimmed().to_string(),
+        }
+    }
+}
+
+impl Tint {
+    /// The colour of a verdict; no green above what the caller accepted.
+    pub const fn of(verdict: Verdict, accepted: bool) -> Self {
+        match verdict {
+            Verdict::Safe if !accepted => Self::Good,
+            Verdict::Safe | Verdict::AtRisk => Self::Risk,
+            Verdict::Unknown => Self::Unknown,
+            Verdict::Unsafe => Self::Bad,
         }
     }
 }

@@ -79,9 +79,26 @@ impl Table {
         self.rows.push(Row { cells, below, like_next: false });
     }
 
-    /// Adds a row of which the same is to be said as of the next one.
-    pub fn push_like_next(&mut self, cells: Vec<Cell>, below: Vec<String>) {
-        self.rows.push(Row { cells, below, like_next: true });
+    /// Adds a row. What is said below several rows in turn stands below the last of them alone.
+    pub fn push_sharing(&mut self, cells: Vec<Cell>, below: Vec<String>) {
+        if let Some(last) = self.rows.last_mut() {
+            last.like_next = last.below == below;
+        }
+        self.push(cells, below);
+    }
+
+    /// Leaves out the columns in which no row has a value.
+    pub fn drop_empty_columns(&mut self) {
+        for column in (1..self.headers.len()).rev() {
+            let mut cells = self.rows.iter().filter_map(|row| row.cells.get(column));
+            if cells.all(|cell| [NONE, "-", "?"].contains(&cell.text.as_str())) {
+                self.headers.remove(column);
+                self.fixed -= usize::from(column < self.fixed);
+                for row in self.rows.iter_mut().filter(|row| column < row.cells.len()) {
+                    row.cells.remove(column);
+                }
+            }
+        }
     }
 
     /// The headers.
@@ -122,7 +139,7 @@ impl Table {
                 });
                 if fits {
                     standing.push(cell);
-                } else if cell.text != NONE {
+                } else if cell.text != NONE && cell.text != "-" {
                     moved.push(format!(
                         "{}: {}",
                         self.headers

@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use crate::findings::finding::{Severity, Verdict};
+use crate::findings::finding::Severity;
 use crate::text::manual::{Part, parts};
 use crate::text::{harmless, shell, width, wrap, wrap_command};
 
@@ -43,6 +43,14 @@ pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> 
     Ok(())
 }
 
+/// Whether the page fits on one screen: 40 lines of 100 columns.
+pub fn fits_on_one_screen(page: &Page) -> bool {
+    let (style, mut text) =
+        (Style { color: false, width: 100, ascii: false, headers: true }, Vec::new());
+    write(page, &style, &mut text).is_ok()
+        && text.iter().filter(|byte| **byte == b'\n').count() <= 40
+}
+
 /// Whether a blank line keeps a block apart from the one above. Whoever copies a paragraph of
 /// commands copies those that belong together: each list of them begins with its own introduction.
 fn stands_apart(blocks: &[Block], place: usize) -> bool {
@@ -70,13 +78,7 @@ pub const fn severity_tint(severity: Severity) -> Tint {
 
 /// The colour of an answer.
 pub const fn headline_tint(headline: &Headline) -> Tint {
-    match headline.verdict {
-        Verdict::Safe if headline.accepted => Tint::Risk,
-        Verdict::Safe => Tint::Good,
-        Verdict::AtRisk => Tint::Risk,
-        Verdict::Unknown => Tint::Unknown,
-        Verdict::Unsafe => Tint::Bad,
-    }
+    Tint::of(headline.verdict, headline.accepted)
 }
 
 struct Terminal<'a> {
@@ -240,8 +242,8 @@ impl Terminal<'_> {
         }
         if let Some(key) = &remedy.values_key {
             // The command holds until the next upgrade alone.
-            let now = if remedy.command.is_some() { "; right now:" } else { "" };
-            self.lines(&label, None, &format!("set {key} in your values{now}"))?;
+            let now = if remedy.command.is_some() { ", or right now:" } else { "" };
+            self.lines(&label, None, &format!("set {key} in your Helm values{now}"))?;
             label.clone_from(&indent);
         }
         for command in remedy.command.iter().chain(&item.commands) {

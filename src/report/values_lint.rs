@@ -58,11 +58,12 @@ impl ValuesLint {
             worse,
         ) {
             (None, _) if empty => format!(
-                "{files} sets nothing: the chart's defaults apply, with one replica of each component"
+                "{files} sets nothing: the chart's defaults apply, with one replica of each \
+                    component"
             ),
-            (None, _) => format!(
-                "Every setting of {files} has its effect, and no budget of it stops a drain"
-            ),
+            (None, _) => {
+                format!("Every setting of {files} has its effect, and no PDB of it stops a drain")
+            }
             (Some(finding), 0 | 1) => format!("{files}: {}", finding.message),
             (Some(finding), worse) => format!("{files}, the worst of {worse}: {}", finding.message),
         };

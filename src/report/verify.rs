@@ -11,7 +11,7 @@ use super::prometheus::{self, Metric};
 use super::style::Tint;
 use super::table::{Cell, Table};
 use super::view;
-use super::words::{counted, sentence};
+use super::words::{counted, opening, sentence};
 
 /// What `verify` prints.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -46,11 +46,18 @@ pub struct Check {
     pub code: Option<Code>,
 }
 
+impl Check {
+    /// Whether nothing speaks against it, not even a finding that does not count.
+    pub fn passed(&self) -> bool {
+        self.state == "ok" && self.code.is_none()
+    }
+}
+
 impl Verification {
     /// How many checks each component passed.
     fn passed(&self) -> Vec<(&str, usize)> {
         let mut passed: Vec<(&str, usize)> = Vec::new();
-        for check in self.checks.iter().filter(|check| check.state == "ok") {
+        for check in self.checks.iter().filter(|check| check.passed()) {
             match passed.iter_mut().find(|(component, _)| *component == check.component) {
                 Some((_, count)) => *count += 1,
                 None => passed.push((&check.component, 1)),
@@ -66,7 +73,7 @@ impl Report for Verification {
         let good = if open { "Nothing that was read fails" } else { self.survives.as_str() };
         let mut headline = view::headline(&self.header, self.verdict, &self.findings, good, wide);
         // What the loss of a node says already.
-        let told = [Code::BelowHaReplicas, Code::ReplicasShareNode];
+        let told = [Code::BelowHaReplicas, Code::ReplicasShareNode, Code::WebhookSingleEndpoint];
         headline.text = match view::worst(&self.findings) {
             _ if open => headline.text,
             Some(finding) if finding.severity == Severity::Unknown => {
@@ -75,18 +82,20 @@ impl Report for Verification {
             Some(finding)
                 if self.survives_any_node != Some(false) || !told.contains(&finding.code) =>
             {
-                format!("{} {}", sentence(&finding.message), sentence(&self.survives))
+                format!("{} {}", sentence(&opening(&finding.message)), sentence(&self.survives))
             }
             _ => sentence(&self.survives),
         };
+        let said = headline.text.clone();
         let mut page = Page::new("Verification");
         page.section("", [headline.into()]);
         let mut table = Table::new(&["STATE", "COMPONENT", "CHECK", "EVIDENCE"], 3);
         // Without an install each row tells of all workloads already.
         let whole = wide || self.header.install.is_none();
-        for check in self.checks.iter().filter(|check| whole || check.state != "ok") {
+        for check in self.checks.iter().filter(|check| whole || !check.passed()) {
             let (mark, tint) = match check.state {
-                "ok" => ("[ok]", Tint::Good),
+                "ok" if check.passed() => ("[ok]", Tint::Good),
+                "ok" => ("[note]", Tint::Faint),
                 "fail" => ("[fail]", Tint::Bad),
                 _ => ("[?]", Tint::Unknown),
             };
@@ -95,7 +104,11 @@ impl Report for Verification {
                     Cell::new(mark).tinted(Some(tint)),
                     Cell::new(&check.component),
                     Cell::new(check.what),
-                    Cell::new(&check.evidence),
+                    // The findings below have the rest.
+                    Cell::new(match check.code {
+                        Some(code) if !wide => code.as_str(),
+                        _ => &check.evidence,
+                    }),
                 ],
                 vec![],
             );
@@ -104,11 +117,14 @@ impl Report for Verification {
             for (component, passed) in self.passed() {
                 let mark = Cell::new("[ok]").tinted(Some(Tint::Good));
                 let passed = Cell::new(format!("{} passed", counted(passed, "check")));
-                table.push(vec![mark, Cell::new(component), passed, Cell::new("")], vec![]);
+                table.push(vec![mark, Cell::new(component), passed, Cell::new("-")], vec![]);
             }
         }
         page.section("Checks", [table.into()]);
-        page.findings(&self.findings, "", wide);
+        page.findings(&self.findings, &said, wide);
+        if let Some(finding) = view::worst(&self.findings).filter(|_| !wide) {
+            page.fix_on_top(&finding.remedy);
+        }
         page.not_assessed(&self.not_assessed);
         page
     }

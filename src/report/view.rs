@@ -5,12 +5,12 @@ use std::ops::Deref;
 use serde::Serialize;
 
 use crate::findings::codes::Code;
-use crate::findings::finding::{Finding, NotAssessed, Severity, Verdict};
+use crate::findings::finding::{Finding, NotAssessed, Verdict};
 
 use super::accepted::{accepted, reminder};
 use super::document::Header;
 use super::page::{self, Headline, Page, Prose, Report, TO_DO};
-use super::words::{capital, sentence};
+use super::words::{opening, sentence};
 
 /// What a view prints.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -56,6 +56,9 @@ impl<T: Rows> Report for View<T> {
         page.section("", [headline.into()]);
         T::show(self, &mut page, wide);
         page.findings(&self.findings, &said, wide);
+        if let Some(finding) = worst(&self.findings).filter(|_| !wide) {
+            page.fix_on_top(&finding.remedy);
+        }
         page.not_assessed(&self.not_assessed);
         page.assumed(&self.header.assumed);
         page
@@ -86,8 +89,7 @@ const URGENT: &[Code] = &[
 /// The finding that what to do is about. Of equals what is wrong now comes before what may go wrong,
 /// then what is shown first.
 pub fn worst(findings: &[Finding]) -> Option<&Finding> {
-    let open =
-        findings.iter().filter(|finding| !finding.accepted && finding.severity > Severity::Info);
+    let open = findings.iter().filter(|finding| finding.counts());
     let urgency = |finding: &Finding| URGENT.iter().rev().position(|code| *code == finding.code);
     open.rev().max_by_key(|finding| (finding.severity, urgency(finding), finding.certainty))
 }
@@ -106,14 +108,13 @@ pub fn headline(
     if verdict == Verdict::Safe && covered.is_none() {
         // What `safe` does not promise.
         notes.push(Prose::text(
-            "This is the current state. To predict a drain: kubectl gpustack-ha drain-preflight NODE".to_owned(),
+            "This is the current state. To predict a drain: kubectl gpustack-ha \
+                drain-preflight NODE"
+                .to_owned(),
         ));
     }
     if let Some(finding) = worst {
-        notes.push(Prose::labelled(
-            TO_DO,
-            sentence(&format!("{} (fix below)", finding.remedy.alone())),
-        ));
+        notes.push(Prose::labelled(TO_DO, finding.remedy.to_do()));
     }
     if worst.is_none() {
         notes.extend(reminder(findings).map(|text| Prose::labelled(TO_DO, text)));
@@ -122,9 +123,9 @@ pub fn headline(
     Headline {
         verdict,
         accepted: covered.is_some(),
-        text: sentence(&capital(&match &header.provided {
+        text: sentence(&opening(&match &header.provided {
             Some(provided) => format!(
-                "{}, provided that {}",
+                "{}. This holds provided that {}",
                 provided.why.as_deref().unwrap_or(good).trim_end_matches('.'),
                 provided.conditions()
             ),

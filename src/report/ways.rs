@@ -1,115 +1,114 @@
 //! The ways out of a drain, for people and as a script.
 
 use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Helps, ObjectRef};
+use crate::findings::finding::{Certainty, Finding, Helps, Severity};
 use crate::text::harmless;
 use crate::text::shell::shell_quote;
 
-use super::document::{DrainPreflight, Way};
+use super::document::{DrainPreflight, FewerReplicas, Way};
 use super::downtime;
 use super::page::{Block, Prose};
 use super::words;
 
 /// What to do, where there is a way out.
-pub fn to_do(doc: &DrainPreflight) -> Option<String> {
-    let way = doc.ways.first()?;
-    let findings = doc.findings.iter().filter(|finding| !finding.accepted);
-    let repair = findings.clone().find(|finding| finding.remedy.helps == Helps::First);
-    let repair = repair.map(|finding| {
-        format!("{}, then check again. If that cannot wait, ", finding.remedy.alone())
-    });
-    let doubt = match way.certainty {
-        _ if way.dry_run && way.before.len() == 1 => " If it fails, its message says why.",
-        _ if way.dry_run => " If it fails, its message says why: put everything back.",
-        Certainty::Certain => "",
-        Certainty::Possible => " This may not be enough: -o wide shows what is only possible.",
+pub fn to_do(doc: &DrainPreflight, way: &Way) -> String {
+    let open = doc.findings.iter().filter(|finding| finding.counts());
+    let mut remedies = doc.worst().into_iter().chain(open).map(|finding| &finding.remedy);
+    let repair = remedies.clone().find(|remedy| remedy.helps == Helps::First);
+    let instead = remedies.clone().find_map(|remedy| remedy.instead.as_ref());
+    let first = match (repair, &way.delete_node, instead) {
+        (Some(repair), ..) => {
+            format!("{}, then check again. If that cannot wait, ", repair.alone())
+        }
+        // A machine that is off stops no pod, and keeps those of StatefulSets from being replaced.
+        (_, Some(delete), _) => {
+            format!("if the machine is lost, run `{delete}`. Otherwise restart its kubelet, or ")
+        }
+        (.., Some(instead)) if way.as_it_is => format!("{instead}. Or "),
+        _ => String::new(),
     };
-    // A machine that is off stops no pod, and keeps those of StatefulSets from being replaced.
-    let off = way.delete_node.as_ref().map(|command| {
-        format!("if the machine is gone for good, `{command}` has its pods replaced. If not, start its kubelet again, or ")
+    // The uncordon is among the commands.
+    let later = remedies.find(|remedy| {
+        remedy.helps == Helps::After && remedy.command.as_ref() != Some(&doc.uncordon)
     });
-    let as_it_is = way.drain_command == doc.drain_command && way.before.is_empty();
-    // Of a drain as it is the reason tells what one thing it costs.
-    let down = way.downtime.iter().filter(|down| !down.follows()).count();
-    let told = as_it_is && down + way.fewer_replicas.len() < 2;
-    // What is left Terminating the step tells.
-    let told = told || matches!(way.downtime.as_slice(), [down] if down.is_left());
-    let down = if told { String::new() } else { format!(" {}", cost(doc, way)) };
-    let mut later = findings.filter(|finding| finding.remedy.helps == Helps::After);
-    let later = later.next().filter(|_| as_it_is);
-    let later = later
-        .map(|finding| format!(" {}", words::sentence(&words::capital(finding.remedy.alone()))));
-    let later = later.unwrap_or_default();
-    let first = repair.or(off).unwrap_or_default();
-    Some(format!("{first}{}.{down}{later}{doubt}", what_to_do(way)))
+    let last = match later {
+        Some(later) if way.as_it_is => format!(" {}.", words::capital(later.alone())),
+        _ if way.dry_run && way.before.len() > 1 => " If it fails, undo the changes.".to_owned(),
+        _ => String::new(),
+    };
+    format!("{first}{}.{last}", what_to_do(way))
 }
 
-/// What goes down all the same, and which Jobs lose their progress.
-fn cost(doc: &DrainPreflight, way: &Way) -> String {
-    let again = jobs_again(doc).map(|again| format!(" {again}"));
-    format!("{}{}", down(way), again.unwrap_or_default())
+/// What comes of a way: what goes down all the same, and what else it costs.
+pub fn result(way: &Way) -> String {
+    let mut clauses = downtime::clauses(&way.downtime);
+    if clauses.is_empty() {
+        clauses.push("nothing goes down".to_owned());
+    } else if way.certainty == Certainty::Certain {
+        clauses[0].insert_str(0, "it finishes, but ");
+    }
+    clauses.extend(fewer(way.fewer_replicas.iter()));
+    clauses.extend(way.remarks.iter().cloned());
+    if way.certainty == Certainty::Possible && !way.dry_run {
+        clauses.push("This is not certain: check again right before you drain".to_owned());
+    }
+    words::sentences(&clauses)
 }
 
-/// Which Jobs lose their progress.
-pub fn jobs_again(doc: &DrainPreflight) -> Option<String> {
-    let waits = |object: &ObjectRef| {
-        let ObjectRef { namespace, name, .. } = object;
-        let key = format!("job/{}/{name}", namespace.as_deref().unwrap_or_default());
-        doc.after.pending.contains(&key)
+/// Who runs fewer replicas, in one clause.
+pub fn fewer<'a>(all: impl Iterator<Item = &'a FewerReplicas>) -> Option<String> {
+    match Vec::from_iter(all).as_slice() {
+        [] => None,
+        [one] => Some(one.said.clone()),
+        several => {
+            let names = Vec::from_iter(several.iter().map(|fewer| fewer.name.clone()));
+            let run = if several.iter().all(|fewer| fewer.certain) { "run" } else { "may run" };
+            Some(format!("{} {run} fewer replicas", words::some_in_words(&names, words::NAMED)))
+        }
+    }
+}
+
+/// What a drain costs apart from downtime: lost work and data, and pods that need help.
+pub fn remarks(doc: &DrainPreflight) -> Vec<String> {
+    let starts_over = |finding: &&Finding| {
+        finding.code == Code::JobInterrupted && finding.severity == Severity::Info
     };
-    let jobs = doc.findings.iter().filter(|finding| finding.code == Code::JobInterrupted);
-    let (waiting, again): (Vec<&ObjectRef>, Vec<&ObjectRef>) =
-        jobs.map(|finding| &finding.object).partition(|object| waits(object));
-    let said =
-        [(again, "start over"), (waiting, "find no node")].into_iter().filter_map(|(jobs, so)| {
-            let names: Vec<String> = jobs.iter().map(|object| object.name.clone()).collect();
-            let job = if names.len() == 1 { "Job" } else { "Jobs" };
-            let told = words::some_in_words(&names, words::NAMED);
-            (!names.is_empty()).then(|| format!("The evicted pods of {job} {told} {so}."))
-        });
-    let said: Vec<String> = said.collect();
-    (!said.is_empty()).then(|| said.join(" "))
+    let jobs =
+        Vec::from_iter(doc.findings.iter().filter(starts_over).map(|job| job.object.name.clone()));
+    let jobs = (!jobs.is_empty()).then(|| {
+        let (job, names) =
+            (words::agreeing(jobs.len(), "Job", "Jobs"), words::some_in_words(&jobs, words::NAMED));
+        format!("{job} {names} {} interrupted", words::agreeing(jobs.len(), "is", "are"))
+    });
+    let costs = |finding: &&Finding| match (finding.code, finding.object.kind.as_str()) {
+        (Code::JobInterrupted | Code::LocalData, _)
+        | (Code::ReplicaNeverReady, "Pod")
+        | (_, "Job") => finding.counts(),
+        _ => false,
+    };
+    let others = doc.findings.iter().filter(costs).map(|finding| finding.message.clone());
+    let stops = doc.losses.iter().filter(|loss| loss.lowest == 0).find_map(|loss| loss.stops);
+    stops.map(str::to_owned).into_iter().chain(others.take(2)).chain(jobs).collect()
 }
 
 /// What the commands do.
-fn what_to_do(way: &Way) -> String {
-    let commands = match way.before.len() {
+pub fn what_to_do(way: &Way) -> String {
+    let commands = match way.before.iter().filter(|line| !line.starts_with('#')).count() {
         0 => "command below".to_owned(),
         more => format!("{} commands below", more + 1),
     };
     match way.steps.as_slice() {
         [] => format!("run the {commands}"),
         [drain] => format!("{drain} ({commands})"),
+        [before @ .., drain] if before.len() > 2 => {
+            format!("{}. Then {drain} ({commands})", words::some_in_words(before, before.len()))
+        }
         [before @ .., drain] => format!("{}, then {drain} ({commands})", before.join(", ")),
     }
 }
 
-/// What goes down all the same, in one sentence.
-pub fn down(way: &Way) -> String {
-    match (way.downtime.as_slice(), way.fewer_replicas.as_slice()) {
-        ([], []) => "Nothing goes down.".to_owned(),
-        ([], [one]) => format!("Nothing goes down, but {}.", one.said),
-        ([], _) => format!(
-            "Nothing goes down, but {} run fewer replicas until you uncordon the node.",
-            fewer(way)
-        ),
-        ([one], []) => format!("But {one}."),
-        ([one], [fewer]) => format!("But {one}, and {}.", fewer.said),
-        ([one], _) => {
-            format!("But {one}, and {} run fewer replicas.", fewer(way))
-        }
-        (several, _) => format!("But {}.", downtime::in_short(several)),
-    }
-}
-
-/// The names of those that run fewer replicas.
-fn fewer(way: &Way) -> String {
-    let names = way.fewer_replicas.iter().map(|fewer| fewer.name.clone());
-    words::some_in_words(&names.collect::<Vec<_>>(), words::NAMED)
-}
-
-/// The commands of the ways, and why there is none without downtime, unless something else helps.
-pub fn blocks(doc: &DrainPreflight, helped: bool, wide: bool) -> Vec<Block> {
+/// The commands of the ways.
+pub fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
     let shown = if wide { doc.ways.len() } else { 1 };
     let mut blocks = Vec::new();
     for (index, way) in doc.ways.iter().take(shown).enumerate() {
@@ -118,16 +117,13 @@ pub fn blocks(doc: &DrainPreflight, helped: bool, wide: bool) -> Vec<Block> {
         }
         blocks.extend(goes_down(way, wide));
         blocks.extend(way.before.iter().chain([&way.drain_command]).map(command));
-        if way.before.iter().any(|line| line.contains(" annotate pdb ")) {
-            blocks.push(Prose::text("The annotation has Kubernetes count the PDB anew.").into());
-        }
+
         let nodes = words::nodes(&doc.nodes);
         blocks.push(
             match way.after.is_empty() {
                 // Each node is uncordoned by the command itself.
                 true => Prose::text(
-                    "Do the work on each node before its uncordon. `drain-plan -o sh` writes a \
-                        script that waits for you there.",
+                    "Work on each node before its uncordon: `drain-plan -o sh` pauses for that.",
                 ),
                 false => Prose::text(format!("After the work on {nodes}:")),
             }
@@ -135,12 +131,6 @@ pub fn blocks(doc: &DrainPreflight, helped: bool, wide: bool) -> Vec<Block> {
         );
         blocks.extend(way.after.iter().map(command));
         blocks.extend(permanent(way));
-    }
-    // What a finding says stands there, with its own fix.
-    let said = |reason: &&String| doc.findings.iter().any(|finding| finding.message == **reason);
-    let reasons = doc.no_way_out.iter().filter(|reason| !said(reason));
-    if wide || !helped {
-        blocks.extend(why_not(reasons, doc.ways.is_empty(), wide));
     }
     blocks
 }
@@ -155,10 +145,9 @@ pub fn why_not<'a>(
     if reasons.is_empty() {
         return Vec::new();
     }
-    let why =
-        if no_way { "No other way out was found:" } else { "Why something goes down in any case:" };
+    let why = if no_way { "No other way out was found:" } else { "Why no command avoids this:" };
     let shown = if wide { reasons.len() } else { 2 };
-    let lines = reasons.iter().take(shown).map(|reason| words::sentence(reason));
+    let lines = reasons.iter().take(shown).map(|reason| words::sentence(&words::opening(reason)));
     let more = reasons.len().checked_sub(shown).filter(|more| *more > 0);
     let more = more.map(|more| format!("{more} more: -o wide shows each."));
     let lines = lines.chain(more).map(|line| Prose::text(line).deeper(1).into());
@@ -173,14 +162,12 @@ pub fn permanent(way: &Way) -> Option<Block> {
     })
 }
 
-/// What goes down all the same, where one sentence cannot say it.
+/// With `wide`, each thing that goes down all the same.
 pub fn goes_down(way: &Way, wide: bool) -> impl Iterator<Item = Block> {
-    let mut lines = downtime::in_lines(&way.downtime, wide);
-    // What is down for as long is told in one sentence.
-    if lines.len() == 1 {
-        lines.clear();
-    }
-    lines.into_iter().map(|line| Prose::text(words::sentence(&line)).deeper(1).into())
+    way.downtime
+        .iter()
+        .filter(move |_| wide)
+        .map(|down| Prose::text(format!("{down}.")).deeper(1).into())
 }
 
 /// What holds for several workloads, once.
@@ -195,7 +182,7 @@ fn by_cause<'a>(reasons: impl Iterator<Item = &'a String>) -> Vec<String> {
     }
     let line = |(why, of): (&str, Vec<String>)| match of.iter().all(String::is_empty) {
         true => why.to_owned(),
-        false => format!("{}: {why}", words::some_of(&of, words::NAMED)),
+        false => format!("{}: {why}", words::some_in_words(&of, 2)),
     };
     groups.into_iter().map(line).collect()
 }

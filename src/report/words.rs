@@ -40,17 +40,9 @@ pub fn some_in_words(items: &[String], named: usize) -> String {
     if first.is_empty() { last } else { format!("{} and {last}", first.join(", ")) }
 }
 
-/// The first of the facts, and how many more there are.
-pub fn some_facts(facts: &[String]) -> String {
-    if facts.len() <= NAMED + 1 {
-        return facts.join("; ");
-    }
-    format!("{}; and {} more facts (-o wide)", facts[..NAMED].join("; "), facts.len() - NAMED)
-}
-
 /// The nodes by name, or their number where there are many.
 pub fn nodes(nodes: &[String]) -> String {
-    if nodes.len() <= NAMED { nodes.join(", ") } else { counted(nodes.len(), "node") }
+    if nodes.len() <= NAMED { some_in_words(nodes, NAMED) } else { counted(nodes.len(), "node") }
 }
 
 /// A time as kubectl writes it, such as `5s`, `3m12s`, `4h`.
@@ -115,4 +107,29 @@ pub fn subject(finding: &Finding) -> String {
         text.push_str(" (accepted)");
     }
     text
+}
+
+/// A clause as the start of a sentence. Many begin with a name, which keeps its case.
+pub fn opening(clause: &str) -> String {
+    const NO_NAMES: &str = "a all an aggregated each every it its lease model models no \
+        nothing one only pod pods replacements the there up webhook webhooks what where \
+        whether which without your";
+    let first = clause.split(' ').next().unwrap_or_default();
+    if NO_NAMES.split(' ').any(|word| word == first) { capital(clause) } else { clause.to_owned() }
+}
+
+/// Clauses as sentences, the first as it is: it stands behind a label.
+pub fn sentences(clauses: &[String]) -> String {
+    let Some((first, rest)) = clauses.split_first() else { return String::new() };
+    rest.iter().fold(sentence(first), |text, next| format!("{text} {}", sentence(&opening(next))))
+}
+
+/// The form of a word for one thing, or for any other number.
+pub const fn agreeing<'a>(count: usize, one: &'a str, several: &'a str) -> &'a str {
+    if count == 1 { one } else { several }
+}
+
+/// Whether a text says a clause already, whatever its case and its full stop.
+pub fn says(text: &str, clause: &str) -> bool {
+    text.to_lowercase().contains(&clause.trim_end_matches('.').to_lowercase())
 }

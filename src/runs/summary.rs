@@ -277,10 +277,10 @@ fn refusal(drainer: &Drainer, budget: &PodDisruptionBudget) -> Finding {
         Severity::Unsafe,
         Certainty::Certain,
         object("PodDisruptionBudget", namespace, name),
-        format!("{name} ({}) {word}", demand(budget)),
+        format!("PDB {name} ({}) {word}", demand(budget)),
     )
     .shown_by(vec![format!(
-        "{} healthy, {} wanted, {} expected",
+        "{} healthy, {} required, {} expected",
         budget.status.current_healthy, budget.status.desired_healthy, budget.status.expected_pods
     )])
     .so(format!("{} does not begin", drainer.title))
@@ -298,8 +298,8 @@ fn lost_data(drainer: &Drainer, claim: &LocalClaim) -> Finding {
     finding(Code::LocalData, severity, certainty, about, message)
         .on(node.clone())
         .so(match drainer.old_node {
-            OldNode::Gone => "its pod waits for a node that does not come back",
-            _ => "the node comes back by its name, with an empty disk",
+            OldNode::Gone => "its pod waits for a node that no longer exists",
+            _ => "the node returns with the same name, with an empty disk",
         }
         .to_owned())
         .fix(Remedy::new(
@@ -318,7 +318,7 @@ fn forced(drainer: &Drainer, pod: &ForcedPod) -> Finding {
         Some(budget) => (
             Code::EvictionBypassesBudget,
             object("PodDisruptionBudget", &pod.namespace, budget),
-            format!("{} is deleted past its disruption budget {budget}{after}", pod.pod),
+            format!("{} is deleted despite PDB {budget}{after}", pod.pod),
         ),
         // Only Karpenter waits for pods without one.
         None => (
@@ -341,7 +341,7 @@ fn reworded(asked: &Asked<'_>, finding: &Finding) -> Finding {
     finding.consequence = reword(&finding.consequence);
     finding.evidence = finding.evidence.iter().map(|text| reword(text)).collect();
     if asked.drainer.old_node == OldNode::Gone && finding.remedy.helps == Helps::After {
-        finding.remedy = Remedy::new("see that another node takes it before the run");
+        finding.remedy = Remedy::new("add or free a node that can run it");
     }
     finding
 }
@@ -354,7 +354,7 @@ fn down_until(asked: &Asked<'_>, down: &Downtime) -> Downtime {
 fn not_uncordoned(asked: &Asked<'_>, text: &str) -> String {
     let nodes = asked.request.nodes.iter().map(String::as_str);
     let mut text = text.to_owned();
-    for node in nodes.chain(["the node"]) {
+    for node in nodes.chain(["the nodes", "the node"]) {
         let (until, even_after) = match asked.drainer.old_node {
             OldNode::Gone => ("until another node takes it".to_owned(), "afterwards".to_owned()),
             _ => (format!("until {node} is back"), format!("even when {node} is back")),

@@ -214,7 +214,7 @@ impl<'a> Play<'_, 'a, '_> {
         for namespace in namespaces {
             if let Err(missing) = self.model.snapshot.budgets.in_namespace(namespace) {
                 let gap = Gap::unread(
-                    "which pods of a lower priority their budgets would rather keep",
+                    "which pods of a lower priority their PDBs would rather keep",
                     &missing,
                 );
                 self.plays.gaps.borrow_mut().insert(gap.decisive());

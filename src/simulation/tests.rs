@@ -687,8 +687,9 @@ fn pods_that_wait_and_ask_for_the_same_are_looked_at_as_one() {
         bare(name, "''", 0, cpu)
             .replace("metadata: {", &format!("metadata: {{labels: {{is: {label}}}, "))
     };
-    let apart = "spec: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: \
-        [{topologyKey: host, labelSelector: {matchLabels: {is: shunned}}}]}}, ";
+    let apart = "spec: {affinity: {podAntiAffinity: \
+        {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: host, labelSelector: \
+        {matchLabels: {is: shunned}}}]}}, ";
     let read = snapshot(
         &[
             node("n1", 4).replace("metadata: {", "metadata: {labels: {host: n1}, "),

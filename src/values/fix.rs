@@ -99,7 +99,7 @@ fn why_not(
         .unwrap_or_default();
     let new = after.iter().find(|new| !harm(std::slice::from_ref(new)).is_subset(&before));
     let why = new.map_or("another mistake would come up", |new| &new.message);
-    format!("{}:{line} stays as it is: mended by itself, {why}", source.name)
+    format!("{}:{line} stays as it is: if it were fixed automatically, {why}", source.name)
 }
 
 /// What an upgrade with these faults breaks.

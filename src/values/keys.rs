@@ -387,7 +387,7 @@ pub const KEYS: &[(&str, Takes)] = &[
     (
         "csi-driver-s3.controller.topologySpreadConstraints",
         Nothing(
-            "csi-driver-s3.controller.affinity spreads its pods, with a podAntiAffinity beside a \
+            "csi-driver-s3.controller.affinity spreads its pods, with a podAntiAffinity next to a \
                 nodeAffinity",
         ),
     ),
@@ -420,8 +420,8 @@ pub const KEYS: &[(&str, Takes)] = &[
 
 const STRATEGIES: &[&str] = &["Recreate", "RollingUpdate"];
 const EACH: &str = "each component has its own list";
-const ONLY_MIN: &str = "the budget takes minAvailable alone";
-const OWN_BUDGET: &str = "the chart renders no budget for it: apply one of your own";
+const ONLY_MIN: &str = "the PDB takes minAvailable alone";
+const OWN_BUDGET: &str = "the chart renders no PDB for it: apply one of your own";
 const DAEMON: &str = "a DaemonSet has one pod a node";
 
 /// What NFD's master, gc and worker have besides.

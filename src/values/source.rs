@@ -142,7 +142,7 @@ fn utf8<'a>(name: &str, bytes: &'a [u8]) -> Result<Cow<'a, str>, Unreadable> {
         let readable = String::from_utf8_lossy(&bytes[..error.valid_up_to()]).into_owned();
         let offset = readable.len();
         let byte = bytes.get(offset).copied().unwrap_or_default();
-        let what = format!("the byte 0x{byte:02x} is not text in UTF-8, and helm refuses the file");
+        let what = format!("the byte 0x{byte:02x} is not text in UTF-8, and helm rejects the file");
         Unreadable {
             hint: Some("save the file as UTF-8".to_owned()),
             ..Source::text(name, readable).unreadable(offset, what)

@@ -5,6 +5,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::admission::{self, Operation, Request};
 use crate::kubernetes::called::{self, Answering, Called, CalledKind};
 use crate::kubernetes::creation::{self, Obstacle};
+use crate::kubernetes::endpoints::{self, Route};
 use crate::kubernetes::workloads::job::TRACKING_FINALIZER;
 
 /// A change of a Job.
@@ -71,6 +72,7 @@ fn admitted(snapshot: &Snapshot, request: &Request<'_>) -> Result<(), String> {
     let without_endpoint = required.find(|of| {
         let service = of.webhook.client_config.service.as_ref();
         service.is_some_and(|service| {
+            let route = endpoints::route(snapshot, &service.namespace, &service.name, service.port);
             let called = Called {
                 kind: CalledKind::Webhook,
                 name: &of.configuration.metadata.name,
@@ -78,7 +80,12 @@ fn admitted(snapshot: &Snapshot, request: &Request<'_>) -> Result<(), String> {
                 port: service.port,
                 closed: true,
             };
-            matches!(called::answering(snapshot, &called), Answering::Pods(_, pods) if pods.is_empty())
+            match (route, called::answering(snapshot, &called)) {
+                (Route::Broken(_), _) => true,
+                (Route::Slices(ready), _) => ready.is_empty(),
+                (_, Answering::Pods(_, pods)) => pods.is_empty(),
+                _ => false,
+            }
         })
     });
     without_endpoint.map_or(Ok(()), |of| {

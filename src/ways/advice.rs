@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::codes::Code;
-use crate::findings::finding::{Finding, ObjectRef, Remedy, Severity};
+use crate::findings::finding::{Finding, ObjectRef, Remedy};
 use crate::gpustack::install::{self, Found, Install};
 
 use super::what_if;
@@ -90,8 +90,7 @@ fn harmless(after: &Problems, before: &Problems) -> bool {
 }
 
 fn problems(findings: &[Finding]) -> Problems {
-    let open =
-        findings.iter().filter(|finding| finding.severity > Severity::Info && !finding.accepted);
+    let open = findings.iter().filter(|finding| finding.counts());
     open.map(known_by).collect()
 }
 

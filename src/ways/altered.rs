@@ -75,7 +75,7 @@ impl<'a> Clusters<'a> {
             false => (Before::new(snapshot), false),
         };
         if let Some((change, _)) = new.last().filter(|_| preempts) {
-            return Err((change.clone(), "one more of its pods preempts others".to_owned()));
+            return Err((change.clone(), "another replica would preempt other pods".to_owned()));
         }
         for (change, name) in new {
             let pod = before.snapshot().pods.find(&name.0, &name.1);
@@ -254,8 +254,8 @@ fn not_ready(before: &Before<'_>, pod: &Pod, drained: &[String]) -> Option<Strin
     if let Some(node) = pod.node() {
         let silent = others.iter().any(|other| other.metadata.name == node && !other.ready());
         return Some(match silent {
-            true => format!("another of its pods would run on {node}, which is not Ready"),
-            false => format!("another of its pods would not become Ready on {node}"),
+            true => format!("another replica would run on {node}, which is not Ready"),
+            false => format!("another replica would not become Ready on {node}"),
         });
     }
     let decisions = scheduling::decide_all(&before.placement, &incoming(pod));
@@ -263,9 +263,7 @@ fn not_ready(before: &Before<'_>, pod: &Pod, drained: &[String]) -> Option<Strin
         Decision::Unknown(why) => Some(why),
         _ => None,
     }) {
-        return Some(format!(
-            "whether one more of its pods fits on another node is not known: {why}"
-        ));
+        return Some(format!("it is unknown whether another replica fits on a node ({why})"));
     }
     let refusals = decisions.into_iter().filter_map(|(decision, nodes)| {
         let Decision::Refused(refusal) = decision else { return None };
@@ -274,7 +272,7 @@ fn not_ready(before: &Before<'_>, pod: &Pod, drained: &[String]) -> Option<Strin
         (!names.is_empty()).then(|| format!("{}: {}", some_of(&names, NAMED), refusal.words))
     });
     let refusals: Vec<String> = refusals.collect();
-    Some(format!("one more of its pods fits on no other node ({})", refusals.join("; ")))
+    Some(format!("another replica does not fit on any other node ({})", refusals.join("; ")))
 }
 
 /// The node with or without a cordon.

@@ -12,7 +12,7 @@ use super::replicas;
 /// What is done, in its order: the drain comes last.
 pub fn steps(changes: &[Change], snapshot: &Snapshot, nodes: &[String]) -> Vec<String> {
     let uncordoned = changes.iter().filter_map(|change| match change {
-        Change::Uncordon(node) => Some(format!("uncordon {node} (if it can take pods meanwhile)")),
+        Change::Uncordon(node) => Some(format!("uncordon {node} if it is ready for pods")),
         _ => None,
     });
     let mut steps: Vec<String> = uncordoned.collect();
@@ -23,7 +23,7 @@ pub fn steps(changes: &[Change], snapshot: &Snapshot, nodes: &[String]) -> Vec<S
     let kept_off: Vec<String> = kept_off.collect();
     if !kept_off.is_empty() {
         let names = words::some_in_words(&kept_off, words::NAMED);
-        steps.push(format!("keep {names} off the node (fewer tolerations)"));
+        steps.push(format!("roll out {names} without the toleration of a cordon"));
     }
     steps.extend(more_replicas(changes, snapshot));
     let allowing = changes.iter().filter(|change| matches!(change, Change::Allow(..))).count();
@@ -41,7 +41,13 @@ pub fn steps(changes: &[Change], snapshot: &Snapshot, nodes: &[String]) -> Vec<S
     if off.len() > 1 {
         steps.push(format!("switch off PDBs {}", words::some_in_words(&off, words::NAMED)));
     }
-    let how: Vec<String> = changes.iter().filter_map(how_to_drain).collect();
+    let flags = changes.iter().filter_map(|change| match change {
+        Change::Flag(flag) => Some(*flag),
+        _ => None,
+    });
+    let flags = Vec::from_iter(flags).join(" ");
+    let flags = (!flags.is_empty()).then(|| format!("with {flags}"));
+    let how: Vec<String> = changes.iter().filter_map(how_to_drain).chain(flags).collect();
     steps.push(match how.is_empty() {
         true => "drain".to_owned(),
         false => format!("drain {}", how.join(", ")),
@@ -66,12 +72,12 @@ fn more_replicas(changes: &[Change], snapshot: &Snapshot) -> Option<String> {
         [] => None,
         [(one, more)] => {
             let all = replicas::desired(snapshot, one).unwrap_or(1) + more;
-            Some(format!("run {all} replicas of {}", one.name))
+            Some(format!("scale {} to {all} replicas", one.name))
         }
-        several => {
-            let names: Vec<String> = several.iter().map(|(key, _)| key.name.clone()).collect();
-            Some(format!("run more replicas of {}", words::some_in_words(&names, words::NAMED)))
+        [(one, _), (other, _)] if one.name != other.name => {
+            Some(format!("scale up {} and {}", one.name, other.name))
         }
+        several => Some(format!("scale up {} workloads", several.len())),
     }
 }
 
@@ -81,23 +87,23 @@ fn before_the_drain(change: &Change, nodes: &[String]) -> Option<String> {
             format!("put {} into GPUStack's maintenance mode", words::nodes(nodes))
         }
         Change::EvictUnready((_, budget)) => {
-            format!("let PDB {budget} allow evictions of pods that are not Ready")
+            format!("let PDB {budget} release unready pods")
         }
         Change::Allow((_, budget), pods) => {
             let pods = usize::try_from(*pods).unwrap_or(1);
             format!("let PDB {budget} allow {}", counted(pods, "eviction"))
         }
         Change::Deselect((_, budget)) => format!("switch off PDB {budget}"),
-        Change::Suspend((_, job)) => format!("suspend Job {job}"),
+        Change::Suspend((_, job)) => format!("suspend Job {job} (its pods start over)"),
         _ => return None,
     })
 }
 
 fn how_to_drain(change: &Change) -> Option<String> {
     Some(match change {
-        Change::Flag(flag) => format!("with {flag}"),
+        Change::LeaveModels => "all but its models".to_owned(),
         Change::NoTimeout => "without --timeout".to_owned(),
-        Change::LeaveTerminating => "without waiting for pods that stay Terminating".to_owned(),
+        Change::LeaveTerminating => "without waiting for Terminating pods".to_owned(),
         Change::OneByOne => "one node at a time".to_owned(),
         Change::Last(workload) => format!("with {} last", workload.name),
         _ => return None,
@@ -128,7 +134,7 @@ pub fn fewer_replicas(document: &DrainPreflight, changes: &[Change]) -> Vec<Fewe
         let has = if loss.after.most > least { "may have" } else { "has" };
         let pods = format!("{least} instead of {before} Ready pods");
         let said = format!("{name} {has} {pods} {until} you uncordon the node{then}");
-        Some(FewerReplicas { name: name.clone(), said })
+        Some(FewerReplicas { name: name.clone(), said, certain: loss.after.most < before })
     });
     let mut fewer: Vec<FewerReplicas> = said.collect();
     let down =
@@ -136,8 +142,8 @@ pub fn fewer_replicas(document: &DrainPreflight, changes: &[Change]) -> Vec<Fewe
     for ObjectRef { name, .. } in returning(document) {
         if !fewer.iter().any(|known| known.name == *name) && !down(name) {
             let said =
-                format!("a pod of {name} may come back to the node, and stop with the machine");
-            fewer.push(FewerReplicas { name: name.clone(), said });
+                format!("a pod of {name} may start on the node again, and stop with the machine");
+            fewer.push(FewerReplicas { name: name.clone(), said, certain: false });
         }
     }
     fewer

@@ -36,10 +36,12 @@ use crate::findings::finding::{Certainty, Finding, Helps, ObjectRef, Remedy, Sev
 use crate::findings::outcome::DrainOutcome;
 use crate::gpustack::install::Found;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::report;
 use crate::report::document::{DrainPreflight, Way, WorkloadLoss};
 use crate::report::downtime::Downtime;
 use crate::report::drain_plan::DrainPlan;
 use crate::simulation::before::Before;
+use crate::text::harmless;
 
 use altered::Clusters;
 use change::Change;
@@ -165,7 +167,7 @@ fn search_ways(
     }
     let without = match now.open {
         0 => "drain when the outage is acceptable",
-        _ => "more replicas do not help: no other node takes one",
+        _ => "add or free a node that can run another replica",
     };
     retract_impossible(&mut document.findings, &search, &chosen, without);
     ways
@@ -200,7 +202,9 @@ fn retract_impossible(
         });
         match needed {
             Some(true) => finding.remedy = Remedy::new("run the commands of the way out"),
-            None if impossible => finding.remedy = Remedy::none(without),
+            None if impossible => {
+                finding.remedy = Remedy::none(without).instead(finding.remedy.instead.take())
+            }
             _ => {}
         }
     }
@@ -223,8 +227,7 @@ fn as_it_is(document: &DrainPreflight, request: &Request, now: Problems) -> Opti
     let mut findings = document.findings.iter();
     let helps = |finding: &Finding| {
         let remedy = &finding.remedy;
-        finding.severity > Severity::Info
-            && !finding.accepted
+        finding.counts()
             // Whether a rollout keeps its pods away was tried.
             && finding.code != Code::ReplacementReturns
             && matches!(remedy.helps, Helps::First | Helps::Before)
@@ -237,7 +240,10 @@ fn as_it_is(document: &DrainPreflight, request: &Request, now: Problems) -> Opti
     let mut after = vec![request.kubectl.line(std::iter::once("uncordon").chain(nodes))];
     let remedies = document.findings.iter().map(|finding| &finding.remedy);
     for remedy in remedies.filter(|remedy| remedy.helps == Helps::After) {
-        let line = remedy.command.clone().unwrap_or_else(|| format!("# {}", remedy.alone()));
+        let line = remedy
+            .command
+            .clone()
+            .unwrap_or_else(|| format!("# {}", harmless(remedy.alone(), false)));
         if !after.contains(&line) {
             after.push(line);
         }
@@ -247,7 +253,9 @@ fn as_it_is(document: &DrainPreflight, request: &Request, now: Problems) -> Opti
     Some(Way {
         downtime: now.downtime,
         fewer_replicas: in_words::fewer_replicas(document, &[]),
-        steps: vec!["drain when that is acceptable".to_owned()],
+        steps: vec!["accept this, and drain".to_owned()],
+        remarks: report::ways::remarks(document),
+        as_it_is: true,
         after,
         ..Way::of(command, drain.outcome, drain.certainty, document.verdict)
     })
@@ -300,7 +308,7 @@ fn ask_webhooks(way: &mut Way, drain: &Request) {
     if way.in_two_parts || drain.one_by_one && drain.nodes.len() > 1 {
         return;
     }
-    way.dry_run = true;
+    (way.dry_run, way.as_it_is) = (true, false);
     if let Some(last) = way.steps.last_mut() {
         *last = match way.before.is_empty() {
             true => "drain if the dry run passes".to_owned(),
@@ -325,9 +333,13 @@ fn where_webhooks_agree(snapshot: &Snapshot, request: &Request) -> Snapshot {
 pub fn retract(findings: &mut [Finding], snapshot: &Snapshot) {
     for finding in findings {
         let command = finding.remedy.command.as_ref();
-        let scales = |line: &String| line.contains(" scale ") && what_if::may_help(snapshot, line);
+        let scales = |line: &String| {
+            what_if::edits(snapshot, line)
+                .is_ok_and(|edits| edits.iter().any(|edit| scaled_by(snapshot, edit).is_some()))
+        };
         if command.is_some_and(scales) {
-            finding.remedy = Remedy::none("drain when the outage is acceptable");
+            finding.remedy = Remedy::none("drain when the outage is acceptable")
+                .instead(finding.remedy.instead.take());
         }
     }
 }
@@ -357,15 +369,12 @@ pub fn add_to_plan(
         add(&mut document, snapshot, found, &alone);
         let node = &blocked.node;
         let text = match document.ways.first() {
-            Some(way) if way.before.is_empty() => format!("drain {node} with the command below"),
-            Some(way) => {
-                format!("drain {node} with the {} commands below", way.before.len() + 1)
-            }
+            Some(way) => format!("for {node}, {}", report::ways::what_to_do(way)),
             None => continue,
         };
         blocked.remedy = Remedy { text, ..Remedy::default() };
         blocked.ways = document.ways;
-        let same = format!("the commands for {node} show how");
+        let same = format!("the same as for {node}");
         solved.push((blocked.object.clone(), Remedy { text: same, ..Remedy::default() }));
     }
 }
@@ -386,10 +395,11 @@ fn way(search: &Search<'_>, found: &Found<'_>, changes: &[Change], judged: &Judg
     if changes.contains(&Change::LeaveModels) {
         let alone = document.models.iter().filter(|model| model.alone());
         downtime.extend(alone.map(|model| {
-            let until = format!("once {} reboots, until it is loaded again", model.node);
+            let until = "from the reboot until it is loaded again".to_owned();
             problem::of_model(&model.model, until)
         }));
     }
+    downtime.dedup();
     downtime.sort_by_key(|down| Reverse(down.length));
     let certainty = if holds { document.drain.certainty } else { Certainty::Possible };
     let drain_command = document.drain_command.clone();
@@ -397,6 +407,7 @@ fn way(search: &Search<'_>, found: &Found<'_>, changes: &[Change], judged: &Judg
         downtime,
         fewer_replicas: in_words::fewer_replicas(document, changes),
         steps: in_words::steps(changes, snapshot, nodes),
+        remarks: report::ways::remarks(document),
         needs_nodes: short_sets(document, changes),
         in_two_parts: judged.first_drain.is_some(),
         delete_node: nodes.iter().find_map(|node| {

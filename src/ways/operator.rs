@@ -8,6 +8,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::findings::finding::Certainty;
 use crate::gpustack::install::Found;
 use crate::operators;
+use crate::report;
 use crate::report::document::{Action, DrainPreflight, Way};
 
 use super::{in_words, problem};
@@ -38,12 +39,14 @@ pub fn way(
     };
     let nodes = request.nodes.iter().map(String::as_str);
     let mut back = vec![kubectl.line(std::iter::once("uncordon").chain(nodes))];
-    back.extend(commands(&mut steps.values().filter_map(|step| undone(step))));
+    back.extend(commands(&mut steps.values().filter_map(|step| undone(&step.command))));
     let (command, outcome) = (after.drain_command.clone(), after.drain.outcome);
     Some(Way {
         downtime: problems.downtime,
         fewer_replicas: in_words::fewer_replicas(&after, &[]),
-        before: commands(&mut steps.into_values()),
+        steps: steps.values().map(|step| step.text.clone()).chain(["drain".to_owned()]).collect(),
+        remarks: report::ways::remarks(&after),
+        before: commands(&mut steps.into_values().map(|step| step.command)),
         after: back,
         ..Way::of(command, outcome, Certainty::Possible, after.verdict)
     })
@@ -53,7 +56,10 @@ type Name = (String, String);
 
 /// For each budget over a pod that stays the step of its operator; `None` where one has none that a
 /// command does.
-fn steps(document: &DrainPreflight, snapshot: &Snapshot) -> Option<BTreeMap<Name, Vec<String>>> {
+fn steps(
+    document: &DrainPreflight,
+    snapshot: &Snapshot,
+) -> Option<BTreeMap<Name, operators::Step>> {
     let stays = |action| matches!(action, Action::Stuck | Action::Fail | Action::Refuse);
     let mut steps = BTreeMap::new();
     for row in document.evictions.iter().filter(|row| stays(row.action)) {
@@ -63,7 +69,7 @@ fn steps(document: &DrainPreflight, snapshot: &Snapshot) -> Option<BTreeMap<Name
         let guard =
             operators::of_budget(snapshot, budget).filter(operators::Guard::written_back)?;
         let step = guard.steps(pod).into_iter().find(|step| changes(&step.command))?;
-        steps.insert((row.namespace.clone(), name.clone()), step.command);
+        steps.insert((row.namespace.clone(), name.clone()), step);
     }
     (!steps.is_empty()).then_some(steps)
 }

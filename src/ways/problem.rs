@@ -3,7 +3,7 @@
 use crate::checks::drain::preflight::Request;
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, ObjectRef, Severity};
+use crate::findings::finding::{Certainty, Finding, ObjectRef};
 use crate::findings::outcome::DrainOutcome;
 use crate::gpustack::models;
 use crate::kubernetes::drain::{self, Filtered};
@@ -147,8 +147,7 @@ pub fn of(document: &DrainPreflight, snapshot: &Snapshot, request: &Request) -> 
 pub fn returning(document: &DrainPreflight) -> impl Iterator<Item = &ObjectRef> {
     let returns = |finding: &&Finding| {
         finding.code == Code::ReplacementReturns
-            && finding.severity > Severity::Info
-            && !finding.accepted
+            && finding.counts()
             && finding.object.kind != "Node"
     };
     document.findings.iter().filter(returns).map(|finding| &finding.object)
@@ -231,7 +230,7 @@ pub fn of_model(model: &str, until: String) -> Downtime {
     Downtime {
         length: Length::UntilReplaced,
         what: format!("model {model}"),
-        name: model.to_owned(),
+        name: format!("model {model}"),
         fate: Fate::NoAnswer,
         until,
     }

@@ -25,10 +25,7 @@ pub fn reasons(search: &Search<'_>, judged: &Judged) -> Vec<String> {
                     _ => None,
                 });
                 match scaled {
-                    Some(why) => {
-                        let (kind, name) = (workload.kind.to_lowercase(), &workload.name);
-                        format!("{kind} {name} ({}): {why}", workload.namespace)
-                    }
+                    Some(why) => format!("{}: {why}", workload.name),
                     None => match about(judged, &workload.name) {
                         Some(finding) => finding.message.clone(),
                         None => continue,

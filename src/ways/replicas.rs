@@ -136,7 +136,11 @@ pub fn within_quotas(
         for found in quota::quotas(snapshot, &key.namespace).unwrap_or_default() {
             let quota = Quota::new(found)?;
             if quota.counts(&model.spec) != Some(false)
-                && let Some(why) = quota.exceeded(&since, &charge)
+                && let Some(why) = quota
+                    .unstated(&model.spec)
+                    .into_iter()
+                    .chain(quota.exceeded(&since, &charge))
+                    .next()
             {
                 return Err(why);
             }

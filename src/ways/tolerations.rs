@@ -115,6 +115,6 @@ fn goes_through(
     let mut alone = Alone::new(before.snapshot());
     match surge::surge(&before.placement, &mut alone, &new, &siblings) {
         Surge::Free => Ok(()),
-        _ => Err("a rollout of it may stand still".to_owned()),
+        _ => Err("its rollout may stall".to_owned()),
     }
 }

@@ -14,7 +14,7 @@ cases:
     findings: [replacement-not-running: at-risk]
     document:
       /findings/0/certainty: possible
-      /findings/0/evidence/0: "a1: the pod that it replaces runs on amd64, and its image may have nothing for another architecture"
+      /findings/0/evidence/0: "a1: its image runs on amd64 now, and may not support another architecture"
   one of several nodes has another architecture:
     {ask: [n2], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
   one that selects its nodes by their architecture finds another of these:

@@ -15,7 +15,7 @@ cases:
   a budget lets the next pod go once the one before is Ready elsewhere:
     {ask: [n3], verdict: safe, outcome: finishes, exit: 0, absent: [single-replica], document: {/evictions/2/round: 3}}
   why a replacement may come back:
-    {ask: [n5], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-returns: at-risk], document: {/findings/0/message: "the replacement of tolerant may start on the drained node again, and stop with the machine: it tolerates the cordon"}}
+    {ask: [n5], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-returns: at-risk], document: {/findings/0/message: "tolerant may start on the drained node again, as it tolerates the cordon. It then stops with the machine"}}
   which command would tell:
     {ask: [n1], without: [PodDisruptionBudget], verdict: unknown, outcome: unknown, exit: 3, notAssessed: [poddisruptionbudgets]}
   a pod that has ended asks no budget:

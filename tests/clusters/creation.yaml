@@ -13,28 +13,28 @@ run:
 cases:
   "a service account that is gone":
     {ask: [account], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created: unsafe],
-     document: {/evictions/0/replacement/reasons/0/reason: 'error looking up service account account/gone: serviceaccount "gone" not found'}}
+     document: {/ways: [], /evictions/0/replacement/reasons/0/reason: 'error looking up service account account/gone: serviceaccount "gone" not found'}}
   "a priority class that is gone":
     {ask: [class], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created],
-     document: {/evictions/0/replacement/reasons/0/reason: no PriorityClass with name gone was found}}
+     document: {/ways: [], /evictions/0/replacement/reasons/0/reason: no PriorityClass with name gone was found}}
   "a runtime class that is gone":
     {ask: [runtime], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created],
-     document: {/evictions/0/replacement/reasons/0/reason: 'pod rejected: RuntimeClass "gone" not found'}}
+     document: {/ways: [], /evictions/0/replacement/reasons/0/reason: 'pod rejected: RuntimeClass "gone" not found'}}
   "a namespace that is being deleted":
     {ask: [ending], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created],
-     document: {/evictions/0/replacement/reasons/0/reason: unable to create new content in namespace ending because it is being terminated}}
+     document: {/ways: [], /evictions/0/replacement/reasons/0/reason: unable to create new content in namespace ending because it is being terminated}}
   "a quota that the old pod fills lets its replacement in":
     {ask: [full], verdict: at-risk, outcome: finishes, exit: 1, absent: [replacement-not-created],
      document: {/evictions/0/replacement/outcome: lands}}
   "a quota with less than runs does not":
     {ask: [lowered], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-not-created],
-     document: {/evictions/0/replacement/reasons/0/reason: "exceeded quota: few, requested: pods=1, used: pods=1, limited: pods=1"}}
+     document: {/ways: [], /evictions/0/replacement/reasons/0/reason: "exceeded quota: few, requested: pods=1, used: pods=1, limited: pods=1"}}
   "a quota on what the pod does not state":
     {ask: [unstated], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created],
-     document: {/evictions/0/replacement/reasons/0/reason: "failed quota: cpu: must specify requests.cpu for: main"}}
+     document: {/ways: [], /evictions/0/replacement/reasons/0/reason: "failed quota: cpu: must specify requests.cpu for: main"}}
   "a limit range that the template is out of":
     {ask: [ratio], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created],
-     document: {/evictions/0/replacement/reasons/0/reason: "cpu max limit to request ratio per Container is 2, but provided ratio is 4.000000"}}
+     document: {/ways: [], /evictions/0/replacement/reasons/0/reason: "cpu max limit to request ratio per Container is 2, but provided ratio is 4.000000"}}
   "all that it names is there":
     {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, absent: [replacement-not-created]}
   "service accounts that were not read":

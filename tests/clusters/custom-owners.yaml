@@ -3,12 +3,12 @@ namespaces: [free, bound, behind]
 cases:
   nothing hangs on a pod that only its own controller knows:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, absent: [not-assessed], document: {/evictions/0/replacement/outcome: unknown}}
-  nor do two, and nobody says that they are away for seconds:
+  a drain that waits for an operator is not said to finish:
     ask: [n1, n2]
     verdict: at-risk
     outcome: finishes
     exit: 1
-    document: {/headline/text: "Draining n1, n2 finishes, but the only pods of 2 workloads go, and whether they come back is not known."}
+    document: {/headline/text: "Draining n1 and n2 may hang: an eviction waits until an operator allows it."}
   a budget that must refill may be lifted by whoever owns its pods:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/drain/certainty: possible}}
   so does a webhook that only it serves:

@@ -9,7 +9,7 @@ cases:
     ask: [drain-plan, ash, elm, fir, oak, --max-unavailable, "2"]
     verdict: at-risk
     exit: 1
-    document: {/steps/0/nodes: [ash, fir], /steps/1/nodes: [elm, oak], /steps/2: null, /neverTogether/0/nodes: [ash, elm], /blocked: [], /headline/text: "4 nodes in 2 steps. 4 evictions and 0 leader changes in total."}
+    document: {/steps/0/nodes: [ash, fir], /steps/1/nodes: [elm, oak], /steps/2: null, /neverTogether/0/nodes: [ash, elm], /blocked: [], /headline/text: "4 nodes drain in 2 steps, with 4 evictions. But till runs 1 of 2 replicas until you uncordon the nodes."}
   a node that never drains is named, and the others go:
     ask: [drain-plan]
     verdict: unsafe

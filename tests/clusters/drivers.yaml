@@ -13,7 +13,7 @@ cases:
     findings: [replacement-not-running: at-risk]
     document:
       /findings/0/certainty: certain
-      /findings/0/evidence/0: "n3: the driver disk.example.com of its volumes is not registered there, so it waits in ContainerCreating"
+      /findings/0/evidence/0: "n3: CSI driver disk.example.com is not registered there"
   one node has the driver and others do not:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-not-running: at-risk]}
   a driver that was not registered where the pod runs needs no registration:

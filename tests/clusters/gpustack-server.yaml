@@ -16,7 +16,7 @@ cases:
     exit: 1
     findings: [single-replica: at-risk]
     absent: [install-not-found, replacement-pending]
-    document: {/losses/0/stops: "a gateway that starts waits for it, for a minute or more"}
+    document: {/losses/0/stops: "new gateway pods wait for a minute or more"}
   "a node without any of it":
     {ask: [plain], verdict: safe, outcome: finishes, exit: 0, absent: [install-not-found]}
   "each part is a component":

@@ -4,7 +4,7 @@ run:
   app/quick: {on: [n2, n3], spec: {terminationGracePeriodSeconds: 600}}
 cases:
   a pod may take an hour to end:
-    {ask: [n1], verdict: safe, outcome: finishes, exit: 0, document: {/drain/why: "1 pod is evicted; app/slow-1-0 may take 60m to end"}}
+    {ask: [n1], verdict: safe, outcome: finishes, exit: 0, document: {/drain/why: "1 pod is evicted. Pod app/slow-1-0 may take 60m to stop"}}
   ten minutes are nothing to speak of:
     {ask: [n3], verdict: safe, outcome: finishes, exit: 0, document: {/drain/why: 1 pod is evicted}}
   unless a flag says so:

@@ -13,7 +13,7 @@ cases:
   nothing to do:
     {ask: [n3], without: [ValidatingWebhookConfiguration, APIService, CustomResourceDefinition], verdict: safe, outcome: finishes, exit: 0}
   one that finds no node either way:
-    {ask: [n4], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk], document: {/findings/0/remedy/text: "make sure first that another node can run plain (now: node(s) didn't match Pod's node affinity/selector): it does not come back by itself"}}
+    {ask: [n4], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk], document: {/findings/0/remedy/text: "add or free a node that can run plain, then check again. The scheduler says: node(s) didn't match Pod's node affinity/selector"}}
   one that belongs on the drained node:
     {ask: [n5], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe], document: {/findings/0/remedy/command: kubectl uncordon n5}}
   a gate, before a place or before none:

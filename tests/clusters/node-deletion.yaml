@@ -16,7 +16,7 @@ cases:
     findings: [replacement-not-running: at-risk]
     document:
       /findings/0/certainty: possible
-      /findings/0/evidence/0: "n3: it is being deleted, and its pods with it"
+      /findings/0/evidence/0: "n3: the node is being deleted"
   a node that is being deleted takes no pod that does not tolerate its taint:
     {ask: [n4], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
 ---

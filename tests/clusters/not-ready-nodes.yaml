@@ -18,7 +18,7 @@ cases:
     findings: [replacement-not-running: at-risk]
     document:
       /findings/0/certainty: certain
-      /findings/0/evidence/0: "n3: it is not Ready, and no pod starts there until it is"
+      /findings/0/evidence/0: "n3: the node is NotReady"
       /evictions/0/replacement/outcome: not-running
   one of several nodes does not answer:
     ask: [n4]

@@ -14,7 +14,7 @@ cases:
     outcome: finishes
     exit: 1
     findings: [replacement-not-running: at-risk]
-    document: {/findings/0/certainty: certain, /findings/0/evidence/0: "w1: its kubelet rejects pods whose operating system is linux"}
+    document: {/findings/0/certainty: certain, /findings/0/evidence/0: "w1: the kubelet there rejects pods whose operating system is linux"}
   and one with a label that says so:
     {ask: [l2], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-not-running: at-risk], document: {/findings/0/certainty: certain}}
   the image of one that does not say so may be for Linux alone:
@@ -23,7 +23,7 @@ cases:
     outcome: finishes
     exit: 1
     findings: [replacement-not-running: at-risk]
-    document: {/findings/0/certainty: possible, /findings/0/evidence/0: "w1: the pod that it replaces runs on linux, and its image may have nothing for another operating system"}
+    document: {/findings/0/certainty: possible, /findings/0/evidence/0: "w1: its image runs on linux now, and may not support another operating system"}
   one that selects its nodes by their system finds another of these:
     {ask: [l4], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
   strict groups are not for every container runtime:
@@ -32,7 +32,7 @@ cases:
     outcome: finishes
     exit: 1
     findings: [replacement-not-running: at-risk]
-    document: {/findings/0/evidence/0: "l1, l2, l3, l4, l7: its kubelet may reject pods with supplementalGroupsPolicy Strict"}
+    document: {/findings/0/evidence/0: "l1, l2 and 3 more: the kubelet there may reject pods with supplementalGroupsPolicy Strict"}
   forty that may come there are no more to think about than one:
     {ask: [l7], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-not-running: at-risk], absent: [not-assessed]}
 ---

@@ -47,8 +47,8 @@ cases:
     outcome: hangs
     exit: 1
     document:
-      /findings/0/remedy/text: "run 2 replicas of web, and set that in git, or Argo CD undoes it:"
-      /findings/0/consequence: "kubectl drain stops after 1h; git stays cordoned, and web-1-0 keeps running on it"
+      /findings/0/remedy/text: "run 2 replicas of web. Set that in git, too, or Argo CD undoes it:"
+      /findings/0/consequence: "kubectl drain stops after 1h. git stays cordoned, and web-1-0 keeps running on it"
 ---
 {apiVersion: v1, kind: Service, metadata: {name: hooks, namespace: hooks}, spec: {selector: {app: hooks}, ports: [{port: 443}]}}
 ---

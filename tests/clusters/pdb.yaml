@@ -61,7 +61,7 @@ cases:
     verdict: unknown
     exit: 3
     absent: [pdb-missing]
-    notAssessed: [which disruption budgets there are]
+    notAssessed: [which PDBs there are]
   without a scale the pods tell whether it can ever allow one:
     ask: [pdb, -A, --accept, pdb-never-allows, --accept, pdb-overlap, --accept, pdb-status-uncomputable]
     without: [Deployment]

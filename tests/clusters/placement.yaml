@@ -192,7 +192,7 @@ cases:
   no install there:
     ask: [placement, -n, other]
     exit: 3
-    says: there is no GPUStack install in namespace other
+    says: there is no GPUStack installation in namespace other
   without nodes:
     ask: [placement, -n, well]
     without: [Node]

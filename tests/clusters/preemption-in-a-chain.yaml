@@ -9,7 +9,7 @@ run:
   app/tail: {on: [n6, n6], spec: {priority: 10, nodeSelector: {hall: h}, containers: [{name: main, resources: {requests: {cpu: "1"}}}]}}
 cases:
   what gives way stays without a node:
-    {ask: [n1], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe, replacement-preempts: at-risk], document: {/evictions/0/round: 1, /findings/0/remedy/text: "make sure first that another node can run low (now: node(s) didn't match Pod's node affinity/selector): it does not come back by itself", /findings/2/node: n2}}
+    {ask: [n1], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe, replacement-preempts: at-risk], document: {/evictions/0/round: 1, /findings/0/remedy/text: "add or free a node that can run low, then check again. The scheduler says: node(s) didn't match Pod's node affinity/selector", /findings/2/node: n2}}
   a replacement gives way to another one:
     {ask: [n4], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe, replacement-preempts: at-risk], document: {/findings/0/remedy/command: kubectl uncordon n4}}
   two give way, and one finds another node:

@@ -11,7 +11,7 @@ cases:
     exit: 1
     findings: [replacement-pending: at-risk]
     document:
-      /findings/0/message: web runs 1 of 2 replicas until you uncordon n1, and perhaps after that
+      /findings/0/message: "web runs 1 of 2 replicas until you uncordon n1, or even longer"
       /findings/0/evidence/1: app/queued is Pending, and it may take its place
       /losses/0/afterUncordon: {least: 1, most: 2}
       /losses/1/afterUncordon: {least: 2, most: 2}

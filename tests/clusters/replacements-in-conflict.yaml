@@ -22,7 +22,7 @@ run:
   fill/others: {on: [t9, v9], labels: {tier: x}}
 cases:
   by a host port:
-    {ask: [d1], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe], document: {/drain/perNode/0/certainty: certain, /evictions/0/round: 1, /findings/0/remedy/text: "make sure first that another node can run a (now: node(s) didn't match Pod's node affinity/selector): it does not come back by itself"}}
+    {ask: [d1], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe], document: {/drain/perNode/0/certainty: certain, /evictions/0/round: 1, /findings/0/remedy/text: "add or free a node that can run a, then check again. The scheduler says: node(s) didn't match Pod's node affinity/selector"}}
   by the later one's anti-affinity:
     {ask: [d2], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe]}
   by the earlier one's:

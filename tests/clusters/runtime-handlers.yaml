@@ -14,7 +14,7 @@ cases:
     findings: [replacement-not-running: at-risk]
     document:
       /findings/0/certainty: certain
-      /findings/0/evidence/0: "n3: its container runtime has no handler nvidia for the runtime class nvidia, so it waits in ContainerCreating"
+      /findings/0/evidence/0: "n3: the container runtime there has no handler nvidia for RuntimeClass nvidia"
   a node that lists no handlers may have it:
     {ask: [n2], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
   a list that lacks what runs there tells nothing:

@@ -13,7 +13,7 @@ cases:
     outcome: finishes
     exit: 3
     document:
-      /headline/text: "Draining n1 finishes, provided that the volumes can be used on other nodes. Even then: db has no Ready pod until its replacement is Ready."
+      /headline/text: "Draining n1 finishes, provided that the volumes can be used on other nodes. Even then, db has no Ready pod until its replacement is Ready."
   a budget would hold the drain for ever where the replacement waits for the volume of those that stay:
     ask: [n2]
     verdict: at-risk
@@ -31,7 +31,7 @@ cases:
     exit: 1
     findings: [single-replica: at-risk]
     document:
-      /findings/0/remedy/text: "drain when a short outage is acceptable: one node at a time can use the volume of claim disk, so a second replica needs a ReadWriteMany volume"
+      /findings/0/remedy/text: "drain when a short outage is acceptable. A second replica would need claim disk to be ReadWriteMany"
       /findings/0/remedy/command: null
   without a volume it helps:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/findings/2/remedy/command: "kubectl scale deployment/web -n app --replicas=2"}}

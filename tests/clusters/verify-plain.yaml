@@ -17,4 +17,4 @@ cases:
   a namespace, where no install is anywhere:
     {ask: [verify, -n, app], verdict: safe, exit: 0}
   a release that is not there:
-    {ask: [verify, --release, other], exit: 3, says: there is no GPUStack install of release other}
+    {ask: [verify, --release, other], exit: 3, says: there is no GPUStack installation of release other}

@@ -10,7 +10,7 @@ cases:
     verdict: unknown
     outcome: finishes
     exit: 3
-    notAssessed: [where the replacement of deployment/app/large lands]
+    notAssessed: [where the replacement of deployment/app/large fits]
   one that leaves room somewhere:
     {ask: [n3, --pod-selector=app=small], verdict: at-risk, outcome: finishes, exit: 1, absent: [not-assessed, replacement-pending]}
 ---

@@ -5,7 +5,7 @@ run:
   app/fills: {on: [n3], spec: {nodeSelector: {kubernetes.io/hostname: n3}, containers: [{name: main, resources: {requests: {cpu: "14"}}}]}}
 cases:
   it may take the place:
-    {ask: [n1], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [where the replacement of deployment/app/web lands]}
+    {ask: [n1], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [where the replacement of deployment/app/web fits]}
 ---
 apiVersion: v1
 kind: Pod

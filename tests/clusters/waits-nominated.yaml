@@ -4,7 +4,7 @@ run:
   app/web: {on: [n1], spec: {containers: [{name: main, resources: {requests: {cpu: "2"}}}]}}
 cases:
   the place is another one's:
-    {ask: [n1], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [where the replacement of deployment/app/web lands]}
+    {ask: [n1], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [where the replacement of deployment/app/web fits]}
 ---
 apiVersion: v1
 kind: Pod

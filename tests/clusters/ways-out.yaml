@@ -34,8 +34,8 @@ cases:
     outcome: hangs
     exit: 1
     document:
-      /findings/0/remedy/text: "get a pod behind Service guard/repairer Ready: nothing answers webhook pods.example.com"
-      /ways/0/steps: [drain without waiting for pods that stay Terminating]
+      /findings/0/remedy/text: "get a pod behind Service guard/repairer Ready"
+      /ways/0/steps: ["drain without waiting for Terminating pods"]
   another replica of what names its node would run there, too:
     ask: [n4]
     verdict: at-risk
@@ -47,7 +47,7 @@ cases:
     verdict: at-risk
     outcome: hangs
     exit: 1
-    document: {/ways/0/steps: [drain without waiting for pods that stay Terminating]}
+    document: {/ways/0/steps: ["drain without waiting for Terminating pods"]}
 ---
 {apiVersion: batch/v1, kind: Job, metadata: {name: kept, namespace: app}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: main}]}}}}
 ---

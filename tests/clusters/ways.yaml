@@ -48,7 +48,7 @@ cases:
     verdict: unsafe
     outcome: finishes
     exit: 1
-    document: {/ways/0/before: [], /ways/0/steps: [drain when that is acceptable], /noWayOut: ["deployment gpu (pinned): one more of its pods fits on no other node (n2, n3: node(s) didn't match Pod's node affinity/selector)"]}
+    document: {/ways/0/before: [], /ways/0/steps: ["accept this, and drain"], /noWayOut: ["gpu: another replica does not fit on any other node (n2, n3: node(s) didn't match Pod's node affinity/selector)"]}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -24,7 +24,13 @@ pub const ADVICE: &str = "CONTROL_PLANE_ADVICE";
 const SEEDS: &str = "1,4,6,14";
 
 /// Designed states in which one more replica looks like a way out, and is none.
-const STATES: [&str; 2] = ["creation-limit-range", "creation-runtime-class"];
+const STATES: [&str; 5] = [
+    "preemption-webhook",
+    "webhook-external-name",
+    "creation-quota-unstated",
+    "creation-limit-range",
+    "creation-runtime-class",
+];
 
 /// How long a command may take.
 const PATIENCE: Duration = Duration::from_secs(180);
@@ -119,7 +125,10 @@ impl Followed<'_> {
             over.store(true, Ordering::Relaxed);
             (ran, back, watch.join().expect("the watch"))
         });
-        if let Err(why) = &ran {
+        // A dry run is there to fail where a webhook rejects the eviction.
+        if let Err(why) = &ran
+            && !why.contains("--dry-run=server")
+        {
             problems.push(format!("the way out: {why}"));
         }
         let named: Vec<&str> = strings(&way["downtime"]).collect();
@@ -231,15 +240,24 @@ impl Followed<'_> {
 
     /// What people set of the objects that a way out may change.
     fn specs(&self) -> BTreeMap<String, String> {
+        // Without metrics no autoscaler scales down again.
+        let scalers = self.api.list("/apis/autoscaling/v2/horizontalpodautoscalers");
+        let autoscaled = |object: &Value| {
+            object["spec"]["replicas"].is_number()
+                && scalers.iter().any(|scaler| {
+                    text(scaler, "/spec/scaleTargetRef/name") == text(object, "/metadata/name")
+                })
+        };
         let mut specs = BTreeMap::new();
         for (path, fields) in [
             ("/api/v1/nodes", ["/spec/unschedulable", ""]),
             ("/apis/apps/v1/deployments", ["/spec", ""]),
             ("/apis/apps/v1/statefulsets", ["/spec", ""]),
+            ("/apis/autoscaling/v2/horizontalpodautoscalers", ["/spec", ""]),
             ("/apis/batch/v1/jobs", ["/spec/suspend", ""]),
             ("/apis/policy/v1/poddisruptionbudgets", ["/spec", "/metadata/annotations"]),
         ] {
-            for object in self.api.list(path) {
+            for object in self.api.list(path).into_iter().filter(|object| !autoscaled(object)) {
                 let values = fields.iter().filter(|field| !field.is_empty());
                 let values = values.map(|field| match object.pointer(field) {
                     // These mean the same as nothing.

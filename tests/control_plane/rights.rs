@@ -323,7 +323,7 @@ impl Users<'_> {
             ));
         }
         let found = self.ask(&commands[0], "one-namespace", &["-n", self.one]);
-        if found.exit != Some(3) || !found.errors.contains("the right to list nodes is needed") {
+        if found.exit != Some(3) || !found.errors.contains("permission to list nodes is needed") {
             problems.push(format!(
                 "drain-preflight in one namespace: exit {:?}: {}",
                 found.exit, found.errors

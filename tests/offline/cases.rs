@@ -260,6 +260,9 @@ impl Case {
                 ));
             }
         }
+        if answer.document.is_some() {
+            problems.extend(crate::wording::problems(&arguments, &objects, document)?);
+        }
         if !answer.errors.contains(&self.says) {
             problems.push(format!("{:?} is not said but {:?}", self.says, answer.errors));
         }

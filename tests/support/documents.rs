@@ -337,7 +337,7 @@ pub fn unknown() -> DrainPreflight {
         ]),
         consequence: "A budget there may hold back llm-0 for ever".into(),
         remedy: Remedy {
-            text: "ask for the right to list budgets, or have somebody who has it run this".into(),
+            text: "ask for permission to list budgets, or have somebody who has it run this".into(),
             command: Some(
                 "kubectl --context prod auth can-i list poddisruptionbudgets.policy -n \
                 team-a"

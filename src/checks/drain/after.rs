@@ -44,13 +44,11 @@ pub(super) fn after(context: &Context<'_>, unserved: &[UnservedRow]) -> After {
     );
     let may = reasons.is_empty();
     let why = if may {
-        "every evicted workload has its Ready count back, and no budget over it is exhausted; an \
-            uncordon moves nothing back"
-            .to_owned()
+        "every evicted workload has its Ready count back, and its PDBs allow an eviction".to_owned()
     } else {
         let pending =
             if pending.is_empty() { "" } else { ", and wait until the Pending pods are Ready" };
-        format!("{}; uncordon first{pending} (an uncordon moves no pod back)", reasons.join("; "))
+        format!("{}. Uncordon first{pending}", reasons.join("; "))
     };
     After {
         pending: pending.into_iter().collect(),

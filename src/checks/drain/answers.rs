@@ -56,8 +56,7 @@ pub fn denied_evictions(context: &Context<'_>) -> Vec<Finding> {
         .shown_by(vec![format!("it answers {status} to the same request as a dry run")])
         .so(match certainty {
             Certainty::Possible => format!(
-                "kubectl retries every 5 s; if it stays rejected, {}, and {node} stays \
-                    cordoned",
+                "if the eviction stays rejected, {}, and {node} stays cordoned",
                 context.waits()
             ),
             Certainty::Certain => format!(

@@ -3,8 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::checks::budgets::{about, demand, line};
-use crate::checks::{finding, graded, listed, object};
+use crate::checks::budgets::{self, about, demand, line};
+use crate::checks::count;
+use crate::checks::{graded, listed};
 use crate::cluster::objects::{IntOrPercent, Pod};
 use crate::findings::codes::Code;
 use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
@@ -71,18 +72,11 @@ fn blocking_budget(context: &Context<'_>, index: BudgetId, entry: &Budget<'_>) -
     let about = |code, message| about(budget, code, severity, certainty, message).on(node);
     let best = at_best(context, index);
     if let Some(Status::Failed(why)) = &best {
-        let message = format!("PDB {name} allows no eviction: its status cannot be computed");
-        let item = about(Code::PdbStatusUncomputable, message)
-            .shown_by(vec![demand(budget), why.clone(), format!("refused: {}", listed(&pods))])
-            .so(refusal_consequence(context, node, &pods))
-            .fix(
-                Remedy::new(
-                    "give the PDB an integer minAvailable, or delete it for the time of the \
-                        drain:",
-                )
-                .command(line(context.kubectl, "delete", budget, &[])),
-            );
-        return Some(item);
+        let keep = count(entry.others.iter().filter(|pod| pod.healthy).count());
+        return Some(
+            budgets::uncomputable(context.kubectl, budget, (severity, certainty), why, keep)
+                .on(node),
+        );
     }
     let never = best.is_some_and(|best| best.allowed() == 0);
     let late = refused.iter().all(|candidate| trace.timed_out(end, *candidate));
@@ -93,14 +87,16 @@ fn blocking_budget(context: &Context<'_>, index: BudgetId, entry: &Budget<'_>) -
         "allows no further eviction before --timeout ends the drain"
     } else if never {
         "never allows an eviction"
+    } else if entry.first.overfull {
+        "may reject evictions, as its status lists too many disrupted pods"
     } else if certainty == Certainty::Possible {
-        "may block the next eviction: the replacement may not become Ready on another node"
+        "blocks the next eviction unless a replacement becomes Ready"
     } else if untouched {
         "allows no eviction until more of its pods are Ready"
     } else if replacement_waits(end, entry) {
-        "allows no further eviction: the replacement fits on no other node"
+        "allows no further eviction. The replacement fits on no other node"
     } else {
-        "allows no further eviction: the replacement does not become Ready"
+        "allows no further eviction. The replacement does not become Ready"
     };
     let never_ready = entry
         .controllers
@@ -111,7 +107,7 @@ fn blocking_budget(context: &Context<'_>, index: BudgetId, entry: &Budget<'_>) -
     let mut evidence = vec![match now.desired {
         0 => format!("{}: it allows {} disruptions", demand(budget), now.allowed),
         desired => format!(
-            "{}: {then}{} of {desired} required pods are healthy, so it allows {} disruptions",
+            "{}: {then}{} healthy and {desired} required, so it allows {} disruptions",
             demand(budget),
             now.healthy,
             now.allowed
@@ -120,16 +116,13 @@ fn blocking_budget(context: &Context<'_>, index: BudgetId, entry: &Budget<'_>) -
     evidence.extend(why_not_refilled(context, end, index));
     let mut message = format!("PDB {name} ({}) {word}", demand(budget));
     if let Some(why) = never_ready.filter(|_| !never && !late) {
-        message.push_str(&format!(" ({why})"));
+        message.push_str(&format!(", as {}", why.reason));
     }
     let item = about(Code::PdbBlocksDrain, message).shown_by(evidence);
     Some(match late {
         true => item
-            .so(format!("kubectl stops; {node} stays cordoned with {}", listed(&pods)))
-            .fix(Remedy::new(
-                "give --timeout the time of several rounds: kubectl retries every 5 s, and \
-                    the replacement has to become Ready first",
-            )),
+            .so(format!("kubectl stops. {node} stays cordoned with {}", listed(&pods)))
+            .fix(Remedy::new("raise --timeout, so that each replacement has time to become Ready")),
         false => item
             .so(refusal_consequence(context, node, &pods))
             .fix(remedy(context, index, never, end, &refused)),
@@ -138,7 +131,7 @@ fn blocking_budget(context: &Context<'_>, index: BudgetId, entry: &Budget<'_>) -
 
 fn refusal_consequence(context: &Context<'_>, node: &str, pods: &[String]) -> String {
     let keep = if pods.len() == 1 { "keeps" } else { "keep" };
-    format!("{}; {node} stays cordoned, and {} {keep} running on it", context.waits(), listed(pods))
+    format!("{}. {node} stays cordoned, and {} {keep} running on it", context.waits(), listed(pods))
 }
 
 /// Whether a replacement under the budget waits for a node.
@@ -176,7 +169,7 @@ fn why_not_refilled(context: &Context<'_>, end: &State<'_>, index: BudgetId) -> 
             }
             Progress::Placed { .. } if !end.becomes_ready(&trace.model, replacement.controller) => {
                 why.push(match &trace.model.controllers[replacement.controller].never_ready {
-                    Some(why) => format!("no replacement of {key} becomes Ready: {why}"),
+                    Some(why) => format!("no replacement of {key} becomes Ready: {}", why.reason),
                     None => format!(
                         "no pod of {key} is Ready now, so its replacement is not expected to be"
                     ),
@@ -317,12 +310,9 @@ fn remedy(
         }
         _ if one_at_a_time => context.one_node_at_a_time(),
         // Each that is let go is one Ready pod less.
-        _ if unready.is_some() => {
-            Remedy::new("find out why its replacements are not Ready, and fix that first")
-                .command(context.kubectl.line(["get", "pods", "-n", namespace, "-o", "wide"]))
-        }
+        _ if let Some(why) = unready => context.repair(why),
         _ if entry.others.iter().all(|pod| pod.healthy) => allowed(context, index, end, refused),
-        _ => Remedy::new("find out why the missing pods are not Ready, and fix that first")
+        _ => Remedy::new("get the other pods of this PDB Ready, then check again")
             .command(context.kubectl.line(["get", "pods", "-n", namespace, "-o", "wide"])),
     }
 }
@@ -378,34 +368,10 @@ pub fn overlapping(context: &Context<'_>) -> Vec<Finding> {
         let pods = trace.model.names_of(&candidates);
         let first = &trace.model.candidates[candidates[0]];
         let (namespace, node) = (&first.pod.metadata.namespace, trace.model.node_of(first));
-        let item = finding(
-            Code::PdbOverlap,
-            severity,
-            certainty,
-            object("PodDisruptionBudget", namespace, &names[0]),
-            format!(
-                "{} {} selected by several PDBs ({}), so the eviction always fails",
-                listed(&pods),
-                if pods.len() == 1 { "is" } else { "are" },
-                names.join(", ")
-            ),
-        )
-        .on(node)
-        .shown_by(names.iter().map(|name| format!("{name} selects {}", listed(&pods))).collect())
-        .so(format!(
-            "the eviction API answers 500, whatever the PDBs allow; {node} stays \
-                cordoned with these pods"
-        ))
-        .fix(
-            Remedy::new("keep one of the PDBs: narrow the selectors of the others, or delete them")
-                .command({
-                    let others = names.iter().skip(1).map(String::as_str);
-                    context
-                        .kubectl
-                        .line(["delete", "pdb"].into_iter().chain(others).chain(["-n", namespace]))
-                }),
+        found.push(
+            budgets::overlap(context.kubectl, namespace, &names, (severity, certainty), &pods)
+                .on(node),
         );
-        found.push(item);
     }
     found
 }
@@ -418,38 +384,7 @@ pub fn stale(context: &Context<'_>) -> Vec<Finding> {
         .budgets
         .iter()
         .filter(|entry| !entry.unread && entry.first.stale && !trace.model.flags.disable_eviction)
-        .map(|entry| {
-            let meta = &entry.budget.metadata;
-            about(
-                entry.budget,
-                Code::PdbStale,
-                Severity::AtRisk,
-                Certainty::Possible,
-                format!(
-                    "the status of PDB {} is older than its spec, and evictions wait until it \
-                        is computed",
-                    meta.name
-                ),
-            )
-            .shown_by(vec![format!(
-                "generation {}, observedGeneration {}",
-                meta.generation, entry.budget.status.observed_generation
-            )])
-            .so("evictions get 429 until the disruption controller has caught up; this \
-                prediction assumes that it has")
-            .fix(
-                Remedy::new(
-                    "wait a few seconds and run this again; if nothing changes, \
-                        kube-controller-manager does not run",
-                )
-                .command(line(
-                    context.kubectl,
-                    "get",
-                    entry.budget,
-                    &["-o", "yaml"],
-                )),
-            )
-        })
+        .map(|entry| budgets::stale(context.kubectl, entry.budget, Certainty::Possible))
         .collect()
 }
 
@@ -496,7 +431,7 @@ pub fn bypassed(context: &Context<'_>) -> Vec<Finding> {
                 demand(entry.budget)
             ),
         )
-        .shown_by(vec![format!("allows {allowed} now; deleted immediately: {}", listed(&names))])
+        .shown_by(vec![format!("allows {allowed} now. Deleted immediately: {}", listed(&names))])
         .so("the PDB is violated until the replacements are Ready")
         .fix(Remedy::new("leave out --disable-eviction, so that kubectl respects PDBs"));
         found.push(item);

@@ -92,6 +92,8 @@ fn see_pods(context: &Context<'_>, key: &WorkloadKey) -> String {
     context.kubectl.line(["get", "pods", "-n", &key.namespace, "-o", "wide"])
 }
 
+const UNPIN: &str = "remove spec.nodeName from its template";
+
 /// A replacement that may come back to the drained node.
 fn returning(
     context: &Context<'_>,
@@ -106,34 +108,31 @@ fn returning(
     };
     let (why, fact, remedy) = if model.controllers.iter().any(names_node) {
         (
-            "names its node",
+            "its template names the node",
             "spec.nodeName in its template bypasses the scheduler",
-            Remedy::new("remove spec.nodeName from its template"),
+            Remedy::new(UNPIN).instead(UNPIN.to_owned()),
         )
     } else if model.cordon_fails() {
         (
-            "meets no cordon",
+            "the cordon fails",
             "the cordon of the drained node is rejected: see the finding about it",
-            Remedy::new("fix what rejects the cordon first"),
+            Remedy::new("repair the webhook that rejects the cordon, then check again"),
         )
     } else {
         (
-            "tolerates the cordon",
+            "it tolerates the cordon",
             "it tolerates node.kubernetes.io/unschedulable:NoSchedule",
             Remedy::new("limit its tolerations to the taints that it needs")
                 .values_key(tolerations_key(context, entry)),
         )
     };
-    let (starts, stops) = match outcomes {
-        Outcomes::Always => ("starts", "stops"),
-        _ => ("may start", "stop"),
-    };
+    let starts = if outcomes == Outcomes::Always { "starts" } else { "may start" };
     Applies {
         code: Code::ReplacementReturns,
         outcomes,
         own: Severity::AtRisk,
         message: format!(
-            "the replacement of {} {starts} on the drained node again, and {stops} with the machine: it {why}",
+            "{} {starts} on the drained node again, as {why}. It then stops with the machine",
             entry.key.name
         ),
         evidence: vec![fact.to_owned()],
@@ -176,7 +175,7 @@ fn gated(
 }
 
 /// A gate of a workload's template that is not Kueue's.
-fn foreign_gate<'b>(trace: &'b Trace<'_>, workload: WorkloadId) -> Option<&'b str> {
+pub(super) fn foreign_gate<'b>(trace: &'b Trace<'_>, workload: WorkloadId) -> Option<&'b str> {
     let controllers = trace.model.controllers.iter();
     let mut templates = controllers
         .filter(|controller| controller.workload == workload)
@@ -235,18 +234,15 @@ fn without_ready_pod(
     if entry.ready_before == 0 || entry.wanted == Some(0) {
         return None;
     }
+    let always = trace.outcomes(|end| end.workload_lows[index].certain == 0) == Outcomes::Always;
+    let has = if always { "has" } else { "may have" };
     Some(Applies {
         code: Code::SingleReplica,
-        outcomes: if trace.outcomes(|end| end.workload_lows[index].certain == 0) == Outcomes::Always
-        {
-            Outcomes::Always
-        } else {
-            Outcomes::Sometimes
-        },
+        outcomes: if always { Outcomes::Always } else { Outcomes::Sometimes },
         own: Severity::Info,
         message: match left_ready(trace, index).most {
             0 => format!("the drain evicts all Ready pods of {}", entry.key.name),
-            _ => format!("{} has no Ready pod until its replacement is Ready", entry.key.name),
+            _ => format!("{} {has} no Ready pod until its replacement is Ready", entry.key.name),
         },
         evidence: std::iter::once(why_none_left(trace, index).to_owned())
             .chain(
@@ -297,10 +293,14 @@ fn by_untried_template(
         outcomes: happens(untried)?,
         own: Severity::AtRisk,
         message: format!(
-            "the replacement of {key} is made by its new template, which no pod has run yet"
+            "the replacement of {} may not become Ready: no pod has run its new template yet",
+            key.name
         ),
         evidence: vec!["a StatefulSet's pod that is deleted takes part in its rollout".to_owned()],
-        remedy: Remedy::new("see what the new template changes:").command(context.kubectl.line([
+        remedy: Remedy::new(
+            "check that the new template works, or undo the rollout, before you drain:",
+        )
+        .command(context.kubectl.line([
             "rollout",
             "history",
             &format!("statefulset/{}", key.name),
@@ -326,15 +326,21 @@ fn never_ready(context: &Context<'_>, index: WorkloadId, entry: &Workload<'_>) -
         own: if why.is_some() { Severity::AtRisk } else { Severity::Info },
         message: match why {
             Some(why) => {
-                let unready = format!("does not become Ready, as {why}");
+                let unready = format!("does not become Ready, as {}", why.reason);
                 left_as(context.trace, index, entry, Outcomes::Always, &unready)
             }
             None => {
-                format!("no pod of {key} is Ready now, so its replacement is not expected to be")
+                format!(
+                    "no pod of {} is Ready now, so its replacement is not expected to be",
+                    key.name
+                )
             }
         },
         evidence: vec![format!("{} of {} pods Ready", entry.ready_before, entry.pods_before)],
-        remedy: Remedy::new("find out why it is not Ready:").command(see_pods(context, key)),
+        remedy: match why {
+            Some(why) => context.repair(why),
+            None => Remedy::new("find out why it is not Ready:").command(see_pods(context, key)),
+        },
     })
 }
 

@@ -322,7 +322,7 @@ fn worse(together: &DrainPreflight, alone: &[&DrainPreflight]) -> Option<String>
         loss.lowest == 0 && !alone.iter().any(|document| empties(document, loss))
     };
     let loss = together.losses.iter().find(emptied)?;
-    Some(format!("{} may have no ready replica for a while", loss.name))
+    Some(format!("{} may have no Ready pod until a replacement is Ready", loss.name))
 }
 
 /// Whether a drain has a finding too, at least as bad.

@@ -79,7 +79,8 @@ pub(super) fn drain_result(traces: &[Trace<'_>], findings: &[Finding]) -> DrainR
     let waits = outcome == DrainOutcome::Finishes && waits_for_operators(traces, None);
     let certainty = if waits { Certainty::Possible } else { certainty };
     let why = match outcome {
-        DrainOutcome::Finishes if waits => cause(findings, None).unwrap_or_default(),
+        DrainOutcome::Finishes if waits => cause(findings, None)
+            .unwrap_or_else(|| "an eviction waits until an operator allows it".to_owned()),
         DrainOutcome::Finishes => finishing(&traces[0]),
         DrainOutcome::Unknown => "it depends on what was not read".to_owned(),
         _ => cause(findings, None).unwrap_or_else(|| format!("it {}", outcome.as_str())),
@@ -147,9 +148,9 @@ fn finishing(trace: &Trace<'_>) -> String {
     let grace = |candidate: &&Candidate<'_>| trace.model.flags.grace(candidate.pod).as_secs();
     match removed().max_by_key(grace).filter(|slowest| grace(slowest) > LONG) {
         Some(slowest) => {
-            let time = i64::try_from(grace(&slowest)).map_or_else(|_| "for ever".to_owned(), span);
+            let time = i64::try_from(grace(&slowest)).map_or_else(|_| "years".to_owned(), span);
             format!(
-                "{}; {} may take {time} to end",
+                "{}. Pod {} may take {time} to stop",
                 moved(trace, removed().count()),
                 pod_name(slowest)
             )

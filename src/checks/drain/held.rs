@@ -6,6 +6,7 @@ use crate::checks::{finding, graded, listed, object};
 use crate::findings::codes::Code;
 use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
 use crate::operators;
+use crate::report::words::opening;
 use crate::simulation::ids::CandidateId;
 use crate::simulation::model::{Candidate, DeletionBlocker};
 use crate::simulation::state::PodFate;
@@ -66,14 +67,15 @@ fn held_pod(
         certainty,
         pod_ref(candidate),
         format!(
-            "{} {} Terminating: {why}",
+            "pod {} {} Terminating. {}",
             pod_name(candidate),
-            if certainty == Certainty::Certain { "stays" } else { "may stay" }
+            if certainty == Certainty::Certain { "stays" } else { "may stay" },
+            opening(&why)
         ),
     )
     .on(trace.model.node_of(candidate))
     .so(match trace.model.flags.skip_wait_for_delete_timeout {
-        0 => format!("kubectl waits until the pod is deleted: {}", context.waits()),
+        0 => format!("the pod is never deleted, so {}", context.waits()),
         _ => "kubectl skips the pod and leaves it Terminating".to_owned(),
     })
     .fix(remedy.command(command));
@@ -94,31 +96,47 @@ fn why_held(
     down: &Unanswered<'_, '_>,
     deleting: &Unanswered<'_, '_>,
 ) -> Option<(Code, String, Remedy)> {
+    let kueue = &context.trace.model.kueue;
     Some(match blocker {
         DeletionBlocker::Deletion if !deleting.hooks.is_empty() => (
             Code::WebhookBlocksEviction,
-            format!("the kubelet can neither report its end nor delete it {}", deleting.since()),
+            format!("the kubelet cannot delete it {}", deleting.since()),
             deleting.repair(context).unwrap_or_else(|| deleting.fail_open(context)),
         ),
         DeletionBlocker::JobTracking => (
             Code::FinalizerHoldsPod,
-            format!(
-                "the Job controller cannot remove batch.kubernetes.io/job-tracking {}",
-                down.since()
-            ),
+            format!("the Job controller cannot remove its finalizer {}", down.since()),
             down.repair(context).unwrap_or_else(|| down.keep()),
         ),
+        DeletionBlocker::Kueue { .. }
+            if kueue.others == 0
+                && kueue.candidates.is_empty()
+                && !kueue.unsure
+                && down.hooks.is_empty() =>
+        {
+            (
+                Code::FinalizerHoldsPod,
+                "Kueue has to remove its finalizer, and has no Ready pod".to_owned(),
+                Remedy::first("repair Kueue").command(context.kubectl.line([
+                    "get",
+                    "pods",
+                    "-A",
+                    "-l",
+                    "app.kubernetes.io/name=kueue",
+                ])),
+            )
+        }
         DeletionBlocker::Kueue { worker } if down.hooks.is_empty() => (
             Code::FinalizerHoldsPod,
             format!(
-                "no other node runs {}, which has to remove the finalizer kueue.x-k8s.io/managed",
+                "no other node runs {}, which has to remove its finalizer",
                 if *worker { "Kueue or the worker" } else { "Kueue" }
             ),
             Remedy::new("keep a replica of Kueue and of the worker on another node"),
         ),
         DeletionBlocker::Kueue { .. } => (
             Code::FinalizerHoldsPod,
-            format!("Kueue cannot remove kueue.x-k8s.io/managed {}", down.since()),
+            format!("Kueue cannot remove its finalizer {}", down.since()),
             down.repair(context).unwrap_or_else(|| down.keep()),
         ),
         DeletionBlocker::Nobody(finalizer) => (
@@ -157,7 +175,9 @@ fn why_held(
                     "it is Terminating already, and the files do not say for how long".to_owned()
                 }
             },
-            Remedy::new("find out why it does not end; --skip-wait-for-delete-timeout skips it"),
+            Remedy::new(
+                "find out why it does not stop, or skip it with --skip-wait-for-delete-timeout",
+            ),
         ),
         DeletionBlocker::Node => return None,
     })
@@ -172,9 +192,9 @@ fn silent_node(context: &Context<'_>, turn: usize, pods: &[String]) -> Finding {
         Certainty::Certain,
         object("Node", "", node),
         format!(
-            "{node} is NotReady, and its kubelet cannot stop pods: {} Terminating",
+            "{} Terminating, as {node} is NotReady",
             match pods {
-                [pod] => format!("{pod} stays"),
+                [pod] => format!("pod {pod} stays"),
                 _ => format!("{} pods stay", pods.len()),
             }
         ),

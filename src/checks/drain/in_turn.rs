@@ -239,6 +239,7 @@ mod tests {
             before: 2,
             wanted: 2,
             lowest: 0,
+            always_down: true,
             after: Span::default(),
             after_uncordon: Span { least: ready, most: ready },
             gated: false,

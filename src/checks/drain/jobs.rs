@@ -65,18 +65,16 @@ fn interrupted(
         .on(model.node_of(&model.candidates[pods[0]]))
         .shown_by(vec![evidence(job)])
         .so(consequence)
-        .fix(
-            Remedy::new("let the Job finish before you drain, or accept that it fails").command(
-                context.kubectl.line([
-                    "wait",
-                    "--for=condition=complete",
-                    &format!("job/{}", meta.name),
-                    "-n",
-                    &meta.namespace,
-                    "--timeout=1h",
-                ]),
-            ),
-        ),
+        .fix(Remedy::new("wait for the Job to finish, then drain").command(
+            context.kubectl.line([
+                "wait",
+                "--for=condition=complete",
+                &format!("job/{}", meta.name),
+                "-n",
+                &meta.namespace,
+                "--timeout=1h",
+            ]),
+        )),
     )
 }
 
@@ -118,14 +116,15 @@ fn told(
         ),
         (Outcomes::Always, _) => (
             format!(
-                "Job {name} fails: the eviction of {} counts as a failure, and it has none left",
+                "Job {name} fails: it allows no further failure, and evicting {} counts as one",
                 names
             ),
             "an evicted pod counts as failed: the Job ends as Failed".to_owned(),
         ),
         (Outcomes::Sometimes, _) => (
             format!(
-                "Job {name} may fail: the eviction of {} may count as a failure, and it has none left",
+                "Job {name} may fail: it allows no further failure, and evicting {} can count \
+                    as one",
                 names
             ),
             "an evicted pod may count as failed, and then the Job ends as Failed".to_owned(),

@@ -32,7 +32,7 @@ pub fn judged_evictions(context: &Context<'_>) -> Vec<Finding> {
             Certainty::Possible,
             object(configured.kind(), "", &configured.configuration.metadata.name),
             format!(
-                "webhook {} has to approve evictions, and may reject that of {}",
+                "webhook {} has to approve evictions, and may reject them for {}",
                 configured.webhook.name,
                 listed(&names)
             ),
@@ -43,7 +43,8 @@ pub fn judged_evictions(context: &Context<'_>) -> Vec<Finding> {
             rejection")
         .fix(
             Remedy::new(
-                "see whether this dry run passes, which evicts nothing. If so, drain without --dry-run and --timeout:",
+                "see whether this dry run passes, which evicts nothing. If so, drain without \
+                    --dry-run and --timeout:",
             )
             .command(context.kubectl.line([
                 "drain",

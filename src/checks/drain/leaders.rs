@@ -180,8 +180,8 @@ pub fn moving(context: &Context<'_>) -> Vec<Finding> {
             )
             .on(node)
             .shown_by(vec![format!("{} holds the lease, on {node}", row.holder)])
-            .so("the controllers pause until then; webhooks and APIs keep working")
-            .fix(Remedy::new("nothing; to watch it:").command(context.kubectl.line([
+            .so("the controllers pause until then. Webhooks and APIs keep working")
+            .fix(Remedy::new("nothing. To watch it:").command(context.kubectl.line([
                 "get",
                 "lease",
                 &row.lease,

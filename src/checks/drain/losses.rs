@@ -55,6 +55,7 @@ pub fn workloads(trace: &Trace<'_>) -> Vec<WorkloadLoss> {
             before: entry.ready_before,
             wanted,
             lowest,
+            always_down: trace.final_states.iter().all(|end| end.workload_lows[index].certain == 0),
             after,
             after_uncordon: match after.least < entry.ready_before {
                 true => after_uncordon(trace, index),
@@ -80,6 +81,7 @@ fn waits_for_kueue(trace: &Trace<'_>, workload: WorkloadId) -> bool {
     let ends = trace.final_states.iter();
     let mut replacements = ends.flat_map(|end| end.replacements_of(workload));
     replacements.any(|(_, replacement)| replacement.progress == Progress::Gated)
+        && super::causes::foreign_gate(trace, workload).is_none()
 }
 
 /// How many pods of a workload are Ready once the drained nodes are uncordoned.

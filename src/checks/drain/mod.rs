@@ -43,6 +43,7 @@ use crate::findings::kubectl::Kubectl;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
 use crate::gpustack::values;
+use crate::kubernetes::readiness::NeverReady;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::operators::writes_back;
 use crate::simulation::ids::CandidateId;
@@ -133,21 +134,30 @@ impl Context<'_> {
         self.trace.final_states.iter().any(|end| left(end, candidate))
     }
 
+    /// For replacements that do not become Ready, as something is broken already.
+    fn repair(&self, why: &NeverReady) -> Remedy {
+        Remedy::first(format!("repair {}", why.broken)).command(self.kubectl.line([
+            "get",
+            "pods",
+            "-n",
+            &why.namespace,
+            "-o",
+            "wide",
+        ]))
+    }
+
     /// For a node whose kubelet does not answer.
     fn machine_gone(&self, node: &str) -> Remedy {
-        Remedy::new(
-            "if the machine is gone for good, delete the node object, so that its pods \
-                are replaced:",
-        )
-        .command(self.kubectl.line(["delete", "node", node]))
+        Remedy::new("restart its kubelet. If the machine is lost, delete the node instead:")
+            .command(self.kubectl.line(["delete", "node", node]))
     }
 
     /// For what a drain of several nodes does that a drain of the first does not.
     fn one_node_at_a_time(&self) -> Remedy {
         let first = self.trace.model.node_name(0);
         Remedy::new(format!(
-            "drain one node at a time, {first} first, and uncordon it before the next; \
-                --one-by-one predicts that plan"
+            "drain one node at a time, {first} first, and uncordon it before the next. To \
+                check that plan, add --one-by-one"
         ))
         .command(self.kubectl.line([
             "drain",
@@ -166,7 +176,7 @@ impl Context<'_> {
         let deployment = self.snapshot.deployments.find(&key.namespace, &key.name);
         if deployment.is_some_and(|found| found.metadata.annotations.contains_key(RELEASE)) {
             return Remedy::none(
-                "drain when a short outage is acceptable: OpenShift's cluster version \
+                "drain when a short outage is acceptable. OpenShift's cluster version \
                     operator resets its replicas",
             );
         }
@@ -184,7 +194,7 @@ impl Context<'_> {
         match replacements::quota_without_room(self, key) {
             // A replica that a quota refuses is never made.
             Some((name, raise)) => {
-                Remedy::new(format!("raise quota {name}, which admits no other pod; then {text}:"))
+                Remedy::new(format!("raise quota {name}, which admits no other pod. Then {text}:"))
                     .command(format!("{raise} && {scale}"))
                     .values_key(values_key)
             }
@@ -196,7 +206,7 @@ impl Context<'_> {
 /// What to add to advice that changes an object by hand, where a program undoes that.
 fn lasting(program: Option<&str>) -> String {
     program.map_or_else(String::new, |program| {
-        format!(", and set that in git, or {program} undoes it")
+        format!(". Set that in git, too, or {program} undoes it")
     })
 }
 

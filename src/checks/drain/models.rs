@@ -85,8 +85,8 @@ fn returning(context: &Context<'_>, node: &str, rows: &[&ServedModel]) -> Option
         Certainty::Certain,
         object("Node", "", node),
         format!(
-            "GPUStack starts {names} on {node} again, and the reboot stops {them} \
-                again"
+            "GPUStack restarts {names} on {node} despite the cordon. A reboot then stops \
+                {them} a second time"
         ),
     )
     .on(node)
@@ -113,8 +113,8 @@ fn waiting(context: &Context<'_>, node: &str, rows: &[&ServedModel]) -> Option<F
     )
     .on(node)
     .shown_by(rows.iter().map(|row| row.told()).collect())
-    .fact(format!("GPUStack makes each again with a node selector that only {node} fits"))
-    .so("nobody loads the model until then")
+    .fact(format!("GPUStack recreates each with a node selector that only {node} fits"))
+    .so("the model is not loaded until then")
     .fix(leave_alone(context, node));
     Some(item)
 }
@@ -138,10 +138,10 @@ fn alone(node: &str, rows: &[&ServedModel]) -> Option<Finding> {
         )
         .on(node)
         .shown_by(rows.iter().map(|row| row.told()).collect())
-        .so("a model takes 2 to 50 minutes to load, by its size and the disk; Ready \
-            only says that its pod has started")
+        .so("a model takes 2 to 50 minutes to load, depending on its size and the disk. Ready \
+            says only that its pod has started")
         .fix(Remedy::new(format!(
-            "move {} first, by GPUStack's API: the commands are below",
+            "move {} first with GPUStack's API (-o wide has the commands)",
             if one { "it" } else { "them" }
         ))),
     )
@@ -187,7 +187,8 @@ pub fn leave_alone(context: &Context<'_>, node: &str) -> Remedy {
     flags.push(format!("--pod-selector={selector}"));
     let nodes = (0..model.nodes.len()).map(|turn| model.node_name(turn).to_owned());
     let words = std::iter::once("drain".to_owned()).chain(nodes).chain(flags);
-    let lost = if forced { "; other pods without a controller go for good" } else { "" };
+    let lost =
+        if forced { ". That deletes other pods without a controller permanently" } else { "" };
     Remedy::new(format!(
         "put {node} into maintenance mode in GPUStack, then drain all but its \
             models{lost}:"
@@ -216,7 +217,7 @@ pub fn rebooted(context: &Context<'_>, mut reboot: Reboot) -> Reboot {
                 (Severity::AtRisk, _) => {
                     format!("no replica answers until {node} is up and has loaded the model")
                 }
-                (_, Some(nodes)) => format!("{} goes on answering", listed(nodes)),
+                (_, Some(nodes)) => format!("{} keeps answering", listed(nodes)),
                 (_, None) => "whether other replicas run was not read".to_owned(),
             };
             let item = finding(
@@ -224,7 +225,7 @@ pub fn rebooted(context: &Context<'_>, mut reboot: Reboot) -> Reboot {
                 severity,
                 Certainty::Certain,
                 object("Node", "", node),
-                format!("the reboot ends {} on {node}: {goes_on}", names(&rows)),
+                format!("{} stops on {node}, and {goes_on}", names(&rows)),
             )
             .on(node)
             .shown_by(rows.iter().map(|row| row.told()).collect())

@@ -98,16 +98,16 @@ pub(super) fn one_more(context: &Context<'_>, entry: &Workload<'_>) -> Remedy {
     }
     if let Some(claim) = shared_claim(context, entry) {
         return Remedy::none(format!(
-            "drain when a short outage is acceptable: one node at a time can use the \
-                volume of claim {claim}, so a second replica needs a ReadWriteMany volume"
+            "drain when a short outage is acceptable. A second replica would need claim \
+                {claim} to be ReadWriteMany"
         ));
     }
     let own_data = controllers_of(context, entry)
         .any(|controller| matches!(controller.owner, Owner::StatefulSet(set) if keeps_data(set)));
     if own_data && entry.wanted.unwrap_or(1) < 2 {
         return Remedy::none(format!(
-            "drain when a short outage is acceptable: a second replica of {} starts \
-                without data, so it helps only if the application replicates it",
+            "drain when a short outage is acceptable. A second replica of {} would start \
+                without data",
             key.name
         ));
     }

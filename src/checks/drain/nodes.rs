@@ -7,6 +7,7 @@ use crate::findings::codes::Code;
 use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
 use crate::kubernetes::drain::{Filtered, Refusal};
 use crate::operators::{self, Recreation};
+use crate::report::words::some_in_words;
 
 use super::pods::pod_name;
 use super::{Context, models};
@@ -35,7 +36,7 @@ fn refused_node(context: &Context<'_>, turn: usize) -> Vec<Finding> {
     let node = trace.model.node_name(turn);
     let says = reasons.iter().map(|(reason, pods)| {
         let (one, several) = reason.clauses();
-        format!("{} {}", listed(pods), if pods.len() == 1 { one } else { several })
+        format!("{} {}", some_in_words(pods, 2), if pods.len() == 1 { one } else { several })
     });
     let evidence =
         reasons.iter().map(|(reason, pods)| format!("{}: {}", reason.words(), pods.join(", ")));
@@ -44,7 +45,7 @@ fn refused_node(context: &Context<'_>, turn: usize) -> Vec<Finding> {
         severity,
         certainty,
         object("Node", "", node),
-        format!("{}, so kubectl evicts nothing", says.collect::<Vec<_>>().join(", ")),
+        format!("{}. kubectl evicts nothing", says.collect::<Vec<_>>().join(". ")),
     )
     .on(node)
     .shown_by(evidence.collect())
@@ -75,7 +76,7 @@ fn add_flags<'r>(
     let flags = Vec::from_iter(flags).join(" ");
     let lost = match lost_for_good(context, turn).as_slice() {
         [] => String::new(),
-        lost => format!("; nothing recreates {}", listed(lost)),
+        lost => format!(". Nothing recreates {}", listed(lost)),
     };
     Remedy::new(match super::operators::needs_no_controller(context, turn) {
         Some(why) => format!("add {flags}: {why}"),
@@ -110,14 +111,26 @@ pub fn cordoned(context: &Context<'_>) -> Vec<Finding> {
                 format!("{name} is cordoned, too, so no replacement is scheduled there"),
             )
         };
-        let item =
-            finding(code, Severity::Info, Certainty::Certain, object("Node", "", name), message).on(name.clone()).shown_by(vec!["spec.unschedulable is true".to_owned()]).so(if drained {
+        let item = finding(
+            code,
+            Severity::Info,
+            Certainty::Certain,
+            object("Node", "", name),
+            message,
+        )
+        .on(name.clone())
+        .shown_by(vec!["spec.unschedulable is true".to_owned()])
+        .so(if drained {
             "it may be under maintenance".to_owned()
         } else {
-            "one node less for replacements; topology spread constraints may still count it as an empty domain"
+            "replacements have one node less. Topology spread constraints may still count it \
+                as an empty domain"
                 .to_owned()
-        }).fix(Remedy::new("if its maintenance is over, uncordon it")
-            .command(context.kubectl.line(["uncordon", name])));
+        })
+        .fix(
+            Remedy::new("if its maintenance is over, uncordon it")
+                .command(context.kubectl.line(["uncordon", name])),
+        );
         found.push(item);
     }
     found
@@ -150,7 +163,6 @@ fn not_cordoned_node(context: &Context<'_>, turn: usize) -> Finding {
     )
     .on(node)
     .shown_by(vec![format!("kubectl says: error: unable to cordon node {node:?}")])
-    .so("kubectl evicts the pods all the same, and new ones may land on the node \
-            again")
+    .so("kubectl evicts the pods all the same, and new ones may be scheduled on the node")
     .fix(Remedy::new("get the webhook running first, or remove nodes from its rules"))
 }

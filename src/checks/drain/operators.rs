@@ -88,10 +88,8 @@ fn lifted_budget(context: &Context<'_>, entry: &Budget<'_>) -> Option<Finding> {
     .fact(guard.does());
     item.evidence
         .extend(guard.unless().map(|unless| format!("evictions stay blocked if {unless}")));
-    item.consequence = format!(
-        "kubectl retries every 5 s; if nothing moves it, {}, and {node} stays cordoned",
-        context.waits()
-    );
+    item.consequence =
+        format!("if nothing moves the pod, {}, and {node} stays cordoned", context.waits());
     let step = guard.steps(first.pod).into_iter().next();
     Some(item.fix(match step {
         // What the nodes before took, no setting of the operator's gives back.
@@ -149,10 +147,8 @@ fn refusing_webhook(context: &Context<'_>, pods: &[CandidateId]) -> Option<Findi
     let steps = operators::of_pod(context.snapshot, first.pod).map(|info| info.steps());
     let step = steps.and_then(|steps| steps.into_iter().next());
     if webhook.retried() {
-        item.consequence = format!(
-            "kubectl retries every 5 s until the pod is gone; if it cannot be moved, {}, and {node} stays cordoned",
-            context.waits()
-        );
+        item.consequence =
+            format!("if the pod cannot be moved, {}, and {node} stays cordoned", context.waits());
         item.remedy = step.map(|step| remedy(context.kubectl, step)).unwrap_or_default();
     } else {
         item.consequence =
@@ -244,8 +240,8 @@ pub fn back_by_hand(context: &Context<'_>) -> Vec<Finding> {
             let others = info.others().unwrap_or_default();
             let others = match others.iter().filter(|other| other.ready()).count() {
                 0 => String::new(),
-                1 => "; the other one stays Ready".to_owned(),
-                several => format!("; the other {several} stay Ready"),
+                1 => ". The other one stays Ready".to_owned(),
+                several => format!(". The other {several} stay Ready"),
             };
             let mut item = finding(
                 Code::ReplicaNeverReady,
@@ -258,7 +254,7 @@ pub fn back_by_hand(context: &Context<'_>) -> Vec<Finding> {
                 ),
             )
             .shown_by(vec![info.does()])
-            .so(format!("{}; a budget over it holds the next drain until then", info.loss()))
+            .so(format!("{}. Until then its PDB blocks the next drain", info.loss()))
             .fix(first_step(context.kubectl, &info).later());
             item.node = pod.node().map(str::to_owned);
             Some(item)

@@ -62,8 +62,8 @@ fn unmanaged_pod(
         None if super::models::made_by_gpustack(candidate) => {
             left_to_gpustack(context, item, candidate)
         }
-        None => item.so("it is deleted permanently").fix(
-            Remedy::new("keep its manifest, to create it again afterwards:")
+        None => item.so("nothing recreates it").fix(
+            Remedy::new("save its manifest if you still need the pod, then drain:")
                 .command(get(context, candidate, "yaml")),
         ),
     })
@@ -75,24 +75,24 @@ fn why_not_recreated(candidate: &Candidate<'_>) -> Option<(Code, String, String)
     Some(match &candidate.owner {
         Owner::Bare => (
             Code::UnmanagedPod,
-            format!("{name} has no controller: nothing recreates it"),
+            format!("pod {name} is deleted permanently: it has no controller"),
             "no owner reference is a controller".to_owned(),
         ),
         Owner::Gone(owner) if owner.kind == "DaemonSet" => (
             Code::OrphanedDaemonSetPod,
-            format!("{name}'s DaemonSet is gone: nothing recreates it"),
+            format!("pod {name} is deleted permanently: its DaemonSet no longer exists"),
             format!("DaemonSet {} does not exist", owner.name),
         ),
         Owner::Gone(owner) => (
             Code::OrphanedPod,
-            format!("{name}'s {} is gone: nothing recreates it", owner.kind),
+            format!("pod {name} is deleted permanently: its {} no longer exists", owner.kind),
             format!("{} {} does not exist", owner.kind, owner.name),
         ),
         owner if owner.terminating() => {
             let owner = candidate.pod.metadata.controller()?;
             (
                 Code::OrphanedPod,
-                format!("{name}'s {} is being deleted: nothing recreates it", owner.kind),
+                format!("pod {name} is deleted permanently: its {} is being deleted", owner.kind),
                 format!("{} {} has a deletion timestamp", owner.kind, owner.name),
             )
         }
@@ -112,7 +112,7 @@ fn left_to_operator(
         item.message = format!("{name} has no controller, and needs none");
     } else if info.recreation() != Recreation::Never {
         item.certainty = Certainty::Possible;
-        item.message = format!("{name} has no controller: it may not be recreated");
+        item.message = format!("pod {name} may not be recreated: it has no controller");
     }
     item.evidence.push(info.does());
     item.so(info.loss()).fix(super::operators::first_step(context.kubectl, info))
@@ -123,14 +123,14 @@ fn left_to_gpustack(context: &Context<'_>, item: Finding, candidate: &Candidate<
     let node = context.trace.model.node_of(candidate);
     let evidence = match models::of(candidate.pod) {
         Some(_) => format!(
-            "no GPUStack worker runs on {node}; its server moves models to another node \
+            "no GPUStack worker runs on {node}. Its server moves models to another node \
                 with a worker after 5 minutes, if there is room"
         ),
         None => "it serves no model".to_owned(),
     };
     Finding {
         certainty: Certainty::Possible,
-        message: format!("GPUStack made {}, and may not start it again", pod_name(candidate)),
+        message: format!("GPUStack may not restart pod {}", pod_name(candidate)),
         ..item
     }
     .shown_by(vec![evidence])
@@ -305,7 +305,7 @@ pub fn late(context: &Context<'_>) -> Vec<Finding> {
             "{} has a grace period of {seconds} s",
             pod_name(&trace.model.candidates[slowest])
         )])
-        .so(format!("kubectl drain fails, though its pods are evicted; {node} stays cordoned"))
+        .so(format!("kubectl drain fails, though its pods are evicted. {node} stays cordoned"))
         .fix(Remedy::new(format!(
             "give --timeout more than {seconds} s, and 5 s more for each further \
                 round"

@@ -343,7 +343,7 @@ fn behind_an_accepted_hang(findings: &[Finding], drain: &DrainResult) -> Option<
     let mut nodes = drain.per_node.iter();
     let next = nodes.find(|node| accepted && node.outcome == DrainOutcome::NotReached)?;
     let why =
-        "the drain of an earlier node does not end, which you accepted: ask about this node alone";
+        "the drain of an earlier node does not end, which you accepted. Ask about this node alone";
     Some(Gap::undecided(format!("what draining {} does", next.node), why).decisive())
 }
 

@@ -11,6 +11,7 @@ use crate::gpustack::accelerators::is_accelerator;
 use crate::kubernetes::scheduling::{self, Decision, NodeSet, Refusal};
 use crate::kubernetes::workloads::{Owner, WorkloadKey, stateful_set};
 use crate::report::document::NodeReason;
+use crate::report::words::{capital, some_in_words};
 use crate::simulation::ids::{ControllerId, ReplacementId, WorkloadId};
 use crate::simulation::model::{Controller, Workload};
 use crate::simulation::state::{Progress, Replacement, Retry, State, TerminationGrace};
@@ -85,11 +86,12 @@ pub(super) fn collision(
             // It does not become Ready elsewhere either.
             0 => Remedy::new(format!("find out why no pod of {name} is Ready")),
             _ => Remedy::new(format!(
-                "once {} is uncordoned, delete the pods of {name} that crash-loop",
+                "after you uncordon {}, delete the pods of {name} that crash-loop",
                 uncordoned(trace)
             )),
         }
         .later()
+        .instead(format!("add a node that can run {name} and has that port free"))
         .values_key(
             context.component(&entry.key.kind, &entry.key.namespace, &entry.key.name).and_then(
                 |id| {
@@ -125,15 +127,16 @@ pub(super) fn not_running(
     }
     reasons.retain(|_, nodes| !nodes.is_empty());
     let name = |node| model.placement.node(node).name().to_owned();
-    let names = |nodes: &NodeSet| listed(&nodes.iter().map(name).collect::<Vec<_>>());
+    let names = |nodes: &NodeSet| some_in_words(&Vec::from_iter(nodes.iter().map(name)), 2);
+    let all = names(&reasons.values().flat_map(NodeSet::iter).collect());
     let reasons: Vec<(String, &str)> =
         reasons.iter().map(|(why, nodes)| (names(nodes), *why)).collect();
     let runs = if outcomes == Outcomes::Always { "does not run" } else { "may not run" };
     let where_and_why = match reasons.as_slice() {
-        [(nodes, why)] => format!("is scheduled on {nodes} and {runs} ({why})"),
-        _ => format!("{runs} where it is scheduled"),
+        [(nodes, why)] => format!("{runs} on {nodes}. {}", capital(why)),
+        _ => format!("{runs} on {all}"),
     };
-    let nodes: Vec<String> = reasons.iter().map(|(nodes, _)| nodes.clone()).collect();
+
     Applies {
         code: Code::ReplacementNotRunning,
         outcomes,
@@ -141,8 +144,8 @@ pub(super) fn not_running(
         message: workloads::left_as(context.trace, index, entry, outcomes, &where_and_why),
         evidence: reasons.iter().map(|(nodes, why)| format!("{nodes}: {why}")).collect(),
         remedy: Remedy::new(format!(
-            "fix {} first, or taint it, so that only what runs there is scheduled there",
-            listed(&nodes)
+            "fix that on {all}, or keep {} away from there. Then check again",
+            entry.key.name
         )),
     }
 }
@@ -193,7 +196,8 @@ pub fn reasons(trace: &Trace<'_>, end: &State<'_>, index: ReplacementId) -> Vec<
     if end.replacements[index].retry == Retry::Waits {
         let nodes: Vec<String> = end.placement.nodes().map(|node| node.name().to_owned()).collect();
         return vec![NodeReason {
-            reason: "the scheduler tries it again within 5 minutes, as the pods that it has an affinity to were just ending"
+            reason: "its affinity matched only Terminating pods, and the scheduler retries \
+                within 5 minutes"
                 .to_owned(),
             count: nodes.len(),
             nodes,
@@ -243,7 +247,8 @@ pub fn not_created_reasons(trace: &Trace<'_>, workload: WorkloadId) -> Vec<Strin
                 })
             {
                 why.push(
-                    "a pod with a lower ordinal is not Ready, and the StatefulSet creates pods in order (OrderedReady)"
+                    "the StatefulSet waits for a pod with a lower ordinal to be Ready \
+                        (OrderedReady)"
                         .to_owned(),
                 );
             }
@@ -291,6 +296,7 @@ pub(super) fn not_created(
             .repair(context)
     });
     let reasons = not_created_reasons(trace, index);
+    let cause = reasons.first().map(|why| format!(". {}", capital(why))).unwrap_or_default();
     let raised = refused.iter().find_map(|(end, _, controller)| raised(context, end, *controller));
     Applies {
         code: Code::ReplacementNotCreated,
@@ -303,29 +309,25 @@ pub(super) fn not_created(
             entry,
             outcomes,
             &format!(
-                "{} created{}",
+                "{} created {}{cause}",
                 if outcomes == Outcomes::Always { "is not" } else { "may not be" },
-                if for_good { ", even after you uncordon the node" } else { "" }
+                if for_good { "until you fix the cause" } else { "until you uncordon the node" }
             ),
         ),
         remedy: match (repaired, raised) {
             (Some(repair), _) => repair,
-            (None, Some((name, command))) => Remedy::new(format!(
-                "raise quota {name}, so that it admits the replacement, then run this check again:"
-            ))
-            .command(command),
-            (None, None) => Remedy::new(match reasons.first() {
-                Some(reason) => format!("fix first what rejects its new pods: {reason}"),
-                None => "fix first what rejects its new pods:".to_owned(),
-            })
-            .command(context.kubectl.line([
-                "get",
-                "events",
-                "-n",
-                &entry.key.namespace,
-                "-o",
-                "wide",
-            ])),
+            (None, Some((name, command))) => {
+                Remedy::new(format!("raise quota {name}, then check again:")).command(command)
+            }
+            (None, None) => Remedy::new("fix that cause before you drain, then check again")
+                .command(context.kubectl.line([
+                    "get",
+                    "events",
+                    "-n",
+                    &entry.key.namespace,
+                    "-o",
+                    "wide",
+                ])),
         },
         evidence: reasons,
     }
@@ -356,14 +358,14 @@ fn undo_rollout(context: &Context<'_>, key: &WorkloadKey) -> Remedy {
     let pods: Vec<&str> = pods.map(|pod| pod.metadata.name.as_str()).collect();
     let set = format!("statefulset/{}", key.name);
     let mut command = context.kubectl.line(["rollout", "undo", &set, "-n", &key.namespace]);
-    let mut text = "undo the rollout that changed its template, or fix the template".to_owned();
+    let mut text = format!("undo the rollout of {}", key.name);
     if !pods.is_empty() {
         let words = ["delete", "pod"].into_iter().chain(pods.iter().copied());
         let delete = context.kubectl.line(words.chain(["-n", &key.namespace]));
         command = format!("{command} && {delete}");
-        text.push_str(&format!(", and delete {}, which waits by the new one", pods.join(", ")));
+        text.push_str(&format!(", and delete its stuck pod {}", pods.join(", ")));
     }
-    Remedy::new(format!("{text}; then run this check again:")).command(command)
+    Remedy::new(format!("{text}. Then check again:")).command(command)
 }
 
 /// The name of a quota that has no room for one more pod of a controller, and the command that gives it
@@ -496,7 +498,14 @@ pub(super) fn pending_replacement(
         // What a cordon hides is the reason then.
         false => reasons(trace, &trace.uncordoned(end), position),
     });
-    let reasons = reasons.unwrap_or_default();
+    let mut reasons = reasons.unwrap_or_default();
+    // That the drained nodes are cordoned is no news.
+    let drained = |node: &String| {
+        trace.model.placement.index(node).is_some_and(|node| trace.model.nodes.contains(&node))
+    };
+    if uncordon && reasons.iter().any(|reason| !reason.nodes.iter().all(drained)) {
+        reasons.retain(|reason| !reason.nodes.iter().all(drained));
+    }
     let refusals = found.map(|(end, position)| refusals(trace, end, position)).unwrap_or_default();
     let mut lacks = refusals.iter().flat_map(|refusal| &refusal.lacks);
     let accelerator = lacks.any(|resource| is_accelerator(resource));
@@ -507,7 +516,7 @@ pub(super) fn pending_replacement(
         _ if flush => "for up to 5 minutes".to_owned(),
         // Others that wait may take its place.
         _ if best == Back::All && back < best => {
-            format!("until you uncordon {nodes}, and perhaps after that")
+            format!("until you uncordon {nodes}, or even longer")
         }
         Back::All => format!("until you uncordon {nodes}"),
         Back::Partly
@@ -517,6 +526,7 @@ pub(super) fn pending_replacement(
         }
         Back::Partly | Back::No => format!("even after you uncordon {nodes}"),
     };
+    let another_node = format!("add or free a node that can run {}", entry.key.name);
     let mut applies = Applies {
         code: if accelerator {
             Code::GpuCapacityShort
@@ -549,18 +559,11 @@ pub(super) fn pending_replacement(
             Remedy::new(format!("uncordon {nodes} before you drain the next node:"))
                 .command(context.kubectl.line(words))
                 .later()
+                .instead((!flush).then_some(another_node))
         } else {
-            let lost = match back {
-                _ if back < best => "it may not come back by itself",
-                Back::Partly => "not all of its pods come back by themselves",
-                Back::No | Back::All => "it does not come back by itself",
-            };
-            let now = reasons.first().map(|reason| format!(" (now: {})", reason.reason));
-            Remedy::new(format!(
-                "make sure first that another node can run {}{}: {lost}",
-                entry.key.name,
-                now.unwrap_or_default()
-            ))
+            let now =
+                reasons.first().map(|first| format!(". The scheduler says: {}", first.reason));
+            Remedy::new(format!("{another_node}, then check again{}", now.unwrap_or_default()))
         },
     };
     if refusals.iter().any(Refusal::by_pods_there) {

@@ -224,7 +224,7 @@ fn why_unknown(trace: &Trace<'_>, index: CandidateId) -> Option<String> {
             if !candidate.pod.metadata.owner_references.is_empty()
                 && worst_action(trace, index).goes() =>
         {
-            Some("it has an owner that is not its controller, and may make it again".to_owned())
+            Some("it has an owner that is not its controller, and may recreate it".to_owned())
         }
         _ => None,
     }

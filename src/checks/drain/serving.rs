@@ -3,13 +3,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::checks::{count, finding, graded, listed, object};
+use crate::checks::{count, finding, first_request, graded, listed, object};
 use crate::cluster::objects::{PodSpec, Webhook};
 use crate::findings::codes::Code;
 use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
 use crate::gpustack::install::{is_kueue_or_worker_service, is_worker_configuration};
 use crate::kubernetes::admission::{self, Called, Operation, Request};
 use crate::report::document::{ServedKind, UnservedRow, Until};
+use crate::report::words::opening;
 use crate::simulation::ids::{BackendId, CandidateId, WebhookId};
 use crate::simulation::state::{PodFate, Progress, State};
 use crate::simulation::trace::{FinalState, Outcomes, Trace};
@@ -168,7 +169,7 @@ fn when(loss: &Loss) -> &'static str {
     match loss.until {
         Until::Already => "before the drain either",
         Until::ReplacementReady => "until a replacement is Ready",
-        Until::Uncordon => "until the uncordon",
+        Until::Uncordon => "until you uncordon the node",
         Until::Never => "until you fix it",
     }
 }
@@ -247,8 +248,7 @@ fn more_replicas(context: &Context<'_>, backend: BackendId) -> Remedy {
     let entry = &trace.model.backends[backend];
     if entry.namespace.is_empty() {
         return Remedy::new(format!(
-            "call the webhook through a Service, or at an address that the drain does \
-                not affect, instead of {}",
+            "have the API server call the webhook through a Service instead of {}",
             entry.name
         ));
     }
@@ -259,7 +259,11 @@ fn more_replicas(context: &Context<'_>, backend: BackendId) -> Remedy {
         .map(|index| &trace.model.workloads[index])
         .filter(|workload| scalable(&workload.key));
     let Some(workload) = workload else {
-        return Remedy::new("find out which pods should answer").command(context.kubectl.line([
+        return Remedy::new(format!(
+            "get a pod behind Service {} Ready on another node, then check again",
+            service_name(context, backend)
+        ))
+        .command(context.kubectl.line([
             "get",
             "endpointslices",
             "-n",
@@ -270,7 +274,9 @@ fn more_replicas(context: &Context<'_>, backend: BackendId) -> Remedy {
     };
     let replicas = (workload.wanted.unwrap_or(1) + 1).max(2);
     let text = format!("run a replica of {} on another node before the drain", workload.key.name);
-    context.scaled(&workload.key, replicas, &text)
+    context
+        .scaled(&workload.key, replicas, &text)
+        .instead(format!("get a replica of {} Ready on another node", workload.key.name))
 }
 
 /// Admission webhooks.
@@ -306,7 +312,7 @@ fn unserved_webhooks(
         (false, _) => {
             let called: Vec<&Webhook> = closed.iter().map(webhook).collect();
             let affected = admission::affected_requests(context.snapshot, &called);
-            format!("until then the API server rejects: {}", affected.join("; "))
+            format!("until then the API server rejects requests to {}", first_request(&affected))
         }
         (true, Some(without)) => without,
         (true, None) => "failurePolicy is Ignore: requests wait for the timeout, then skip this \
@@ -318,9 +324,11 @@ fn unserved_webhooks(
     let mut configurations: Vec<String> = hooks.iter().map(name).collect();
     configurations.dedup();
     let webhooks = format!(
-        "{} {} {} no ready endpoint",
-        if configurations.len() == 1 { "webhook" } else { "webhooks" },
-        listed(&configurations),
+        "{} {} no ready endpoint",
+        match configurations.as_slice() {
+            [one] => format!("webhook {one}"),
+            _ => format!("the webhooks of {}", trace.model.backends[backend].name),
+        },
         verb(loss, configurations.len() > 1),
     );
     let called: Vec<&Webhook> = closed.iter().map(webhook).collect();
@@ -340,7 +348,9 @@ fn unserved_webhooks(
             None => object("Service", &entry.namespace, &entry.name),
         },
         match no_new_pods {
-            Some(place) => format!("{rejects} new pods{place} {}: {webhooks}", when(loss)),
+            Some(place) => {
+                format!("{rejects} new pods{place} {}. {}", when(loss), opening(&webhooks))
+            }
             None => format!("{webhooks} {}", when(loss)),
         },
     )
@@ -355,7 +365,7 @@ fn unserved_webhooks(
         certainty,
         code: Code::WebhookDeadlock,
         message: format!(
-            "{} rejects the pods that would serve it again",
+            "the webhook of {} rejects its own replacement, so it stays down",
             service_name(context, backend)
         ),
         ..item.clone()
@@ -454,7 +464,7 @@ pub fn blocked_evictions(context: &Context<'_>) -> Vec<Finding> {
         )
         .on(trace.model.node_of(&trace.model.candidates[pods[0]]))
         .shown_by(vec![format!("evictions that it has to approve: {}", listed(&names))])
-        .so("kubectl does not evict these pods; they stay on the cordoned node")
+        .so("kubectl does not evict these pods, so they stay on the cordoned node")
         .fix(match trace.model.hooks[hook].backend {
             Some(backend) => more_replicas(context, backend),
             None => Remedy::new("get the webhook running first"),

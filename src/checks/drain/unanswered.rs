@@ -42,7 +42,7 @@ impl<'m, 'a> Unanswered<'m, 'a> {
         let names = listed(&self.names());
         match self.down_before() {
             Some(_) => format!("while webhook {names} has no ready endpoint"),
-            None => format!("once the drain has evicted the pods behind webhook {names}"),
+            None => format!("once the drain has taken webhook {names} down"),
         }
     }
 
@@ -55,12 +55,10 @@ impl<'m, 'a> Unanswered<'m, 'a> {
         let Backend { namespace, name, .. } = backend;
         let repair = match behind {
             Some(workload) => {
-                format!("repair {workload}, which is not Ready and answers webhook {webhook}")
+                format!("repair {workload}, which serves webhook {webhook}")
             }
             None if namespace.is_empty() => format!("get webhook {webhook} running"),
-            None => format!(
-                "get a pod behind Service {namespace}/{name} Ready: nothing answers webhook {webhook}"
-            ),
+            None => format!("get a pod behind Service {namespace}/{name} Ready"),
         };
         let pods = (!namespace.is_empty())
             .then(|| context.kubectl.line(["get", "pods", "-n", namespace, "-o", "wide"]));

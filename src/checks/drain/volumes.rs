@@ -67,21 +67,20 @@ pub fn remedy(context: &Context<'_>, entry: &Workload<'_>, uncordon: bool) -> Re
     if uncordon {
         let nodes = (0..model.nodes.len()).map(|turn| model.node_name(turn).to_owned());
         return Remedy::new(
-            "uncordon the node as soon as you can: the pod runs only where its volume \
-                is; to avoid the outage, move the data or add a node that reaches the \
-                volume",
+            "uncordon the node as soon as you can, as the pod runs only where its volume is",
         )
+        .instead("move its volume, or add a node that can use it".to_owned())
         .command(context.kubectl.line(["uncordon".to_owned()].into_iter().chain(nodes)))
         .later();
     }
     if let Some((claim, other)) = for_one_pod(context, entry) {
         let name = &entry.key.name;
         return Remedy::new(format!(
-            "claim {claim} is for one pod at a time, and {other} uses it, too: give {name} a claim of \
-                its own, or stop {other} before the drain"
+            "give {name} a claim of its own, or stop {other}. Both use claim {claim}, which is \
+                ReadWriteOncePod"
         ));
     }
-    Remedy::new("find out what happened to the claims, and fix them before the drain")
+    Remedy::new("repair its PersistentVolumeClaims, which no node can use. Then check again")
         .command(context.kubectl.line(["describe", "persistentvolumeclaims", "-n", namespace]))
 }
 
@@ -162,10 +161,7 @@ fn detached(
     let sharing = sharing(snapshot, pod, node, name);
     let until = match sharing.is_empty() {
         true => String::new(),
-        false => format!(
-            " and until then nobody else can use it: not before {} on {node} is gone too",
-            listed(&sharing)
-        ),
+        false => format!(" and until {} has left {node}", listed(&sharing)),
     };
     Some(
         finding(
@@ -185,8 +181,8 @@ fn detached(
         .on(node)
         .shown_by(vec![bound, attached])
         .so(format!(
-            "the replacement stays in ContainerCreating, mostly for seconds; up to 6 \
-                    minutes if the kubelet of {node} does not confirm the unmount{until}"
+            "the replacement stays in ContainerCreating until {node} unmounts it (up to 6 \
+                minutes){until}"
         ))
         .fix(
             Remedy::new("wait until it is Ready before you drain the next node")
@@ -246,8 +242,8 @@ pub fn left_behind(context: &Context<'_>) -> Vec<Finding> {
             .so("it uses the directory of its new node, which is usually empty")
             .fix(
                 Remedy::new(
-                    "drain if all nodes share that directory. If not, give it a volume first that \
-                        follows it",
+                    "drain if all nodes share that directory. Otherwise move the data to a \
+                        network volume first",
                 )
                 .command(context.kubectl.line([
                     "get",

@@ -69,9 +69,9 @@ pub(super) fn explain(
         r#"{{"spec":{{"template":{{"metadata":{{"labels":{{"{COMPONENT}":"{name}"}}}}}}}}}}"#
     );
     applies.remedy = Remedy::new(format!(
-        "give the pods of {name} another value of that label, or keep GPUStack's workers off a \
-            node with worker.nodeSelector in GPUStack's values{}",
-        if free { ":" } else { "; the label is in its selector, so recreate it" }
+        "give the pods of {name} another value of that label. Or keep GPUStack's workers \
+            off a node with worker.nodeSelector{}",
+        if free { ":" } else { ". The label is in its selector, so recreate it" }
     ))
     .command(free.then(|| {
         let (kind, namespace) = ("deployment", entry.key.namespace.as_str());

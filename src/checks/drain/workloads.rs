@@ -288,20 +288,19 @@ fn told(
     .shown_by(applies.evidence)
     .so(match applies.code {
         Code::ReplacementPreempts => preemption::consequence(context, index),
-        _ => consequence(context, index, entry),
+        code => format!("{}{}", cause(code, certainty), consequence(context, index, entry)),
     })
     .fix(applies.remedy);
     item.node = first_node(context.trace, index);
     if let Code::ReplacementPending | Code::GpuCapacityShort = applies.code
         && let Some(scaler) = autoscaling::autoscaler(context.snapshot)
     {
-        item.evidence.push(format!("{scaler} adds nodes"));
-        item.consequence += "; a new node may fix that, which the verdict does not assume";
+        item.evidence.push(format!("{scaler} may add a node, which the verdict does not assume"));
     }
     if let Some(part) = serving::part(context.snapshot, &entry.key)
         && applies.code == Code::SingleReplica
     {
-        item.consequence = format!("{}; {}", part.stops(), item.consequence);
+        part.stops().clone_into(&mut item.consequence);
     }
     item
 }
@@ -332,8 +331,8 @@ fn last_of_a_custom_resource(
             Certainty::Certain,
             object(&key.kind, &key.namespace, &key.name),
             format!(
-                "the last Ready pod of Service {service} is evicted, and it is unknown \
-                    whether {key} recreates it"
+                "Service {service} loses its last Ready pod. {} {} may not recreate it",
+                key.kind, key.name
             ),
         )
         .shown_by(vec![info.does()])
@@ -348,8 +347,8 @@ fn last_of_a_custom_resource(
         Certainty::Certain,
         object(&key.kind, &key.namespace, &key.name),
         format!(
-            "the last Ready pod of {key} is evicted, and it is unknown whether its \
-                controller recreates it"
+            "{} {} loses its last Ready pod. Its controller may not recreate it",
+            key.kind, key.name
         ),
     )
     .shown_by(vec![
@@ -427,9 +426,9 @@ pub(super) fn left_as(
     replacement: &str,
 ) -> String {
     match short_of(trace, index, entry, outcomes) {
-        Some(short) => format!("{short}: its replacement {replacement}"),
+        Some(short) => format!("{short}. Its replacement {replacement}"),
         None if entry.key.kind == "Job" => {
-            format!("Job {} does not go on: its replacement {replacement}", entry.key.name)
+            format!("Job {} stops. Its replacement {replacement}", entry.key.name)
         }
         None => format!("the replacement of {} {replacement}", entry.key.name),
     }
@@ -453,12 +452,23 @@ fn first_node(trace: &Trace<'_>, workload: WorkloadId) -> Option<String> {
     Some(trace.model.node_of(&trace.model.candidates[*first]).to_owned())
 }
 
+/// The sentence that says why a workload loses pods, where its message does not.
+fn cause(code: Code, certainty: Certainty) -> &'static str {
+    match (code, certainty) {
+        (Code::ReplacementPending, Certainty::Certain) => "its replacement stays Pending. ",
+        (Code::ReplacementPending, Certainty::Possible) => "its replacement may stay Pending. ",
+        (Code::GpuCapacityShort, _) => "other nodes lack free accelerators. ",
+        (Code::VolumePinned, _) => "other nodes cannot use its volume. ",
+        _ => "",
+    }
+}
+
 fn consequence(context: &Context<'_>, index: WorkloadId, entry: &Workload<'_>) -> String {
     let trace = context.trace;
     let fewest =
         trace.final_states.iter().map(|end| end.workload_lows[index].possible).min().unwrap_or(0);
     let after = left_ready(trace, index).least;
     let during =
-        if fewest == after { String::new() } else { format!(", at least {fewest} during") };
+        if fewest == after { String::new() } else { format!(", {fewest} at the worst moment") };
     format!("Ready pods: {} before{during}, {after} after the drain", entry.ready_before,)
 }

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use crate::checks::budgets::{self, demand, line};
 use crate::checks::drain::operators;
-use crate::checks::{at_least, count, finding, listed, object, one_at_a_time};
+use crate::checks::{at_least, count, listed, one_at_a_time};
 use crate::cluster::objects::{IntOrPercent, Pod};
 use crate::cluster::snapshot::NotRead;
 use crate::findings::codes::Code;
@@ -113,7 +113,8 @@ pub fn why(review: &Review<'_>) -> String {
     let guards_something = !matches!(review.ever, Ever::Nothing);
     if review.stale {
         parts.push(format!(
-            "its status is of generation {}, its spec of generation {generation}: until it is computed, every eviction gets 429",
+            "its status is of generation {}, its spec of generation {generation}: until it is \
+                computed, every eviction gets 429",
             status.observed_generation
         ));
     } else if guards_something {
@@ -201,18 +202,21 @@ fn scalers(review: &Review<'_>) -> String {
     Vec::from_iter(names).join(", ")
 }
 
+const UNSAFE: budgets::Grade = (Severity::Unsafe, Certainty::Certain);
+
 /// A finding about the budget, with where it comes from.
 fn on(review: &Review<'_>, code: Code, severity: Severity, message: String) -> Finding {
-    let meta = &review.budget.metadata;
-    let mut item = budgets::about(review.budget, code, severity, Certainty::Certain, message)
-        .fact(demand(review.budget));
-    if let Some(release) = meta.annotations.get("meta.helm.sh/release-name") {
-        item.evidence.push(format!(
-            "rendered by Helm release {release}: what is changed by hand lasts until its next \
-                upgrade"
-        ));
+    let item = budgets::about(review.budget, code, severity, Certainty::Certain, message);
+    of_release(review, item.fact(demand(review.budget)))
+}
+
+fn of_release(review: &Review<'_>, item: Finding) -> Finding {
+    match review.budget.metadata.annotations.get("meta.helm.sh/release-name") {
+        Some(release) => {
+            item.fact(format!("the next upgrade of Helm release {release} undoes changes by hand"))
+        }
+        None => item,
     }
-    item
 }
 
 fn checked(facts: &Facts<'_>, check: impl Fn(&Review<'_>) -> Option<Finding>) -> Vec<Finding> {
@@ -247,10 +251,13 @@ pub fn missing(facts: &Facts<'_>) -> Vec<Finding> {
                 Code::PdbMissing,
                 severity,
                 format!("no PDB protects {}", workload.key.name),
-            ).fact(format!(
+            )
+            .fact(format!(
                 "{replicas} replicas, and no PDB of namespace {} selects them",
                 workload.key.namespace
-            )).so("a drain may evict all replicas on its nodes together, before their replacements are Ready");
+            ))
+            .so("a drain may evict all replicas on its nodes together, before their \
+                replacements are Ready");
             let keep = u32::try_from(replicas - 1).unwrap_or(1);
             let values_key =
                 workload.values_key(facts, |home, id, _| values::budget(home, id, keep));
@@ -283,7 +290,7 @@ pub fn selects_nothing(facts: &Facts<'_>) -> Vec<Finding> {
         .fact(nothing_selected(review).to_owned())
         .so("the pods that it was written for are not protected")
         .fix(remedy(
-            "give it the labels of the pods that it should protect, or delete it; their labels:",
+            "give it the labels of the pods that it should protect, or delete it",
             Some(facts.kubectl.line(["get", "pods", "-n", &meta.namespace, "--show-labels"])),
             None,
         ));
@@ -313,19 +320,23 @@ pub fn selects_others(facts: &Facts<'_>) -> Vec<Finding> {
                 meta.namespace
             ));
         }
-        Some(item.so("a replica of one workload allows the eviction of another's last one; and one pod that is not Ready blocks all of them").fix(remedy(
-            "write one PDB for each workload, with the labels of its selector",
-            Some(facts.kubectl.line([
-                "get",
-                "poddisruptionbudget",
-                &meta.name,
-                "-n",
-                &meta.namespace,
-                "-o",
-                "yaml",
-            ])),
-            None,
-        )))
+        Some(
+            item.so("a replica of one workload allows the eviction of another's last one. One \
+            pod that is not Ready blocks all of them")
+                .fix(remedy(
+                    "write one PDB for each workload, with the labels of its selector",
+                    Some(facts.kubectl.line([
+                        "get",
+                        "poddisruptionbudget",
+                        &meta.name,
+                        "-n",
+                        &meta.namespace,
+                        "-o",
+                        "yaml",
+                    ])),
+                    None,
+                )),
+        )
     })
 }
 
@@ -340,7 +351,7 @@ pub fn never_allows(facts: &Facts<'_>) -> Vec<Finding> {
             review,
             Code::PdbNeverAllows,
             Severity::Unsafe,
-            format!("PDB {} never allows an eviction ({})", meta.name, demand(review.budget)),
+            format!("PDB {} ({}) never allows an eviction", meta.name, demand(review.budget)),
         )
         .fact(why(review))
         .fact(format!("guards {}", listed(&names(review))))
@@ -422,7 +433,7 @@ fn allow_by_number(facts: &Facts<'_>, review: &Review<'_>) -> Remedy {
         // A share of pods without a scale is none.
         let keep = (count(review.pods().count()) - 1).max(0);
         (
-            "count the pods themselves:",
+            "give it an integer minAvailable that allows one eviction:",
             format!(r#"{{"spec":{{"maxUnavailable":null,"minAvailable":{keep}}}}}"#),
         )
     } else {
@@ -441,27 +452,12 @@ fn patch_line(facts: &Facts<'_>, review: &Review<'_>, patch: &str) -> String {
 /// Budgets whose numbers cannot be computed.
 pub fn uncomputable(facts: &Facts<'_>) -> Vec<Finding> {
     checked(facts, |review| {
-        let Ever::Uncomputable(reason) = &review.ever else { return None };
-        let meta = &review.budget.metadata;
-        let item = on(
-            review,
-            Code::PdbStatusUncomputable,
-            Severity::Unsafe,
-            format!("the disruption controller cannot compute {}, so it allows nothing", meta.name),
-        )
-        .fact(reason.clone())
-        .so(format!("draining any node that runs {} hangs", a_pod_of(review)));
+        let Ever::Uncomputable(why) = &review.ever else { return None };
         let keep = (count(review.pods().count()) - 1).max(0);
-        Some(item.fix(remedy(
-            "give it an integer minAvailable, which needs no scale, or a selector without these \
-                pods:",
-            Some(patch_line(
-                facts,
-                review,
-                &format!(r#"{{"spec":{{"maxUnavailable":null,"minAvailable":{keep}}}}}"#),
-            )),
-            None,
-        )))
+        Some(of_release(
+            review,
+            budgets::uncomputable(facts.kubectl, review.budget, UNSAFE, why, keep),
+        ))
     })
 }
 
@@ -474,18 +470,8 @@ pub fn overlap(facts: &Facts<'_>) -> Vec<Finding> {
     groups
         .into_iter()
         .map(|((namespace, budgets), pods)| {
-            let last = budgets.last().copied().unwrap_or_default();
-             finding(
-                Code::PdbOverlap,
-                Severity::Unsafe,
-                Certainty::Certain,
-                object("PodDisruptionBudget", namespace, budgets.first().copied().unwrap_or_default()),
-                format!("PDBs {} select the same pods, so their evictions always fail", budgets.join(" and ")),
-            ).shown_by(vec![format!("under {}: {}", budgets.join(" and "), listed(&pods))]).so("the eviction API answers 500 for these pods, whatever the PDBs allow, and kubectl drain fails").fix(remedy(
-                "keep one of them: narrow the other's selector, or delete it",
-                Some(facts.kubectl.line(["delete", "pdb", last, "-n", namespace])),
-                None,
-            ))
+            let names = Vec::from_iter(budgets.into_iter().map(str::to_owned));
+            budgets::overlap(facts.kubectl, namespace, &names, UNSAFE, &pods)
         })
         .collect()
 }
@@ -493,21 +479,7 @@ pub fn overlap(facts: &Facts<'_>) -> Vec<Finding> {
 /// Budgets whose status lags behind their spec.
 pub fn stale(facts: &Facts<'_>) -> Vec<Finding> {
     checked(facts, |review| {
-        if !review.stale {
-            return None;
-        }
-        let meta = &review.budget.metadata;
-        let item = on(
-            review,
-            Code::PdbStale,
-            Severity::AtRisk,
-            format!("the status of PDB {} is older than its spec", meta.name),
-        ).fact(why(review)).so("evictions are rejected until the disruption controller has computed it; usually that takes a moment").fix(remedy(
-            "run this again; if nothing changes, find out whether kube-controller-manager runs",
-            Some(line(facts.kubectl, "get", review.budget, &["-o", "yaml"])),
-            None,
-        ));
-        Some(item)
+        review.stale.then(|| budgets::stale(facts.kubectl, review.budget, Certainty::Certain))
     })
 }
 
@@ -522,7 +494,7 @@ pub fn against_autoscaler(facts: &Facts<'_>) -> Vec<Finding> {
             review,
             Code::HpaBudget,
             Severity::AtRisk,
-            format!("PDB {} allows an eviction only under load", meta.name),
+            format!("PDB {} allows no eviction when its HPA has scaled down", meta.name),
         )
         .fact(format!("with its fewest replicas it allows none: {}", scalers(review)))
         .so("a drain at a quiet hour hangs")

@@ -118,7 +118,7 @@ pub fn missing(facts: &Facts<'_>) -> Vec<Finding> {
             match election.rule.lock {
                 "Lease" => format!("the lease of {name} ({}) does not exist", election.rule.of),
                 lock => format!(
-                    "{name} ({}) elects by {lock}, not by a lease, so who leads is not known",
+                    "{name} ({}) elects by {lock}, not by a lease, so its leader is unknown",
                     election.rule.of
                 ),
             },
@@ -135,8 +135,7 @@ pub fn missing(facts: &Facts<'_>) -> Vec<Finding> {
             lock => {
                 item.evidence.push(format!("its arguments choose {lock} as the lock"));
                 (
-                    "how long it is without a leader once the holder's node is lost cannot be told"
-                        .to_owned(),
+                    "the time without a leader after a node fails is unknown".to_owned(),
                     remedy(
                         "take that argument out, or run a version that locks a Lease",
                         None,
@@ -217,7 +216,7 @@ pub fn holder_gone(facts: &Facts<'_>) -> Vec<Finding> {
             lease.spec.lease_duration_seconds.saturating_add(election.rule.retry_seconds)
         ))
         .fix(remedy(
-            "nothing: another replica takes over on its own; to watch it:",
+            "wait until another replica takes over",
             Some(facts.kubectl.line([
                 "get",
                 "lease",

@@ -28,19 +28,19 @@ fn finding(facts: &Facts<'_>, workload: &Workload<'_>, part: Part) -> Finding {
         workload,
         Code::BelowHaReplicas,
         severity,
-        format!("{name} runs one replica, and without it {}", part.stops()),
+        format!("{name} runs one replica. If it fails, {}", part.stops()),
     )
     .shown_by(vec!["replicas: 1".to_owned()])
     .so("after the loss of its node it takes 5 minutes more until Kubernetes \
         replaces the pod")
     .fix(match part.replicas_key() {
-        Some(key) => Remedy::new("run 2 replicas:")
+        Some(key) => Remedy::new(format!("run 2 replicas of {name}:"))
             .command(scale(facts, workload, 2))
             .values_key(format!("{key}: 2")),
         None => Remedy {
-            text: "GPUStack supports one server: keep its volume where other nodes can mount it, \
-                and drain its node when the pause does not matter"
-                .to_owned(),
+            text:
+                "keep its volume where other nodes can mount it. GPUStack supports only one server"
+                    .to_owned(),
             ..Remedy::default()
         },
     })

@@ -22,14 +22,8 @@ pub fn not_ready(facts: &Facts<'_>) -> Vec<Finding> {
             continue;
         }
         let name = &workload.key.name;
-        let mut item = at_risk(
-            workload,
-            Code::ReplicasNotReady,
-            format!(
-                "{ready} of the {wanted} replicas of {name} {} Ready",
-                if ready == 1 { "is" } else { "are" }
-            ),
-        );
+        let mut item =
+            at_risk(workload, Code::ReplicasNotReady, format!("{name} is {ready}/{wanted} Ready"));
         for pod in &workload.pods {
             let (state, why) = facts.state(pod);
             if state != ReplicaState::Ready {
@@ -51,16 +45,12 @@ pub fn not_ready(facts: &Facts<'_>) -> Vec<Finding> {
             0 if workload.answers.is_empty() => "nothing of it works".to_owned(),
             0 => "its webhooks and APIs have no ready endpoint".to_owned(),
             _ => format!(
-                "{ready} {} all that there is now; a drain or a lost node takes from that",
+                "only {ready} {} left for the next drain or node failure",
                 if ready == 1 { "is" } else { "are" }
             ),
         };
         item.remedy = what_helps(facts, workload);
-        item.otherwise = vec![remedy(
-            "add a node for it, or run fewer replicas: one that is deleted lands where it cannot start",
-            None,
-            None,
-        )];
+        item.otherwise = vec![remedy("add a node for it, or run fewer replicas", None, None)];
         found.push(item);
     }
     found
@@ -85,7 +75,7 @@ pub(super) fn uncordon(facts: &Facts<'_>, workload: &Workload<'_>) -> Option<Rem
             && !workload.pods.iter().any(|pod| pod.node() == Some(&node.metadata.name))
     })?;
     let name = &node.metadata.name;
-    let text = format!("uncordon {name}, which could hold one, once its maintenance is over:");
+    let text = format!("uncordon {name} once its maintenance is over:");
     Some(remedy(text, Some(facts.kubectl.line(["uncordon", name])), None))
 }
 
@@ -101,7 +91,7 @@ fn what_helps(facts: &Facts<'_>, workload: &Workload<'_>) -> Remedy {
         .max_by_key(|((state, _), _)| (*state != ReplicaState::Terminating, *state));
     let Some(((state, _), pod)) = worst else {
         return remedy(
-            "see why it makes no pods:",
+            "fix what keeps it from creating pods",
             Some(facts.kubectl.line(["describe", &workload.reference(), "-n", namespace])),
             None,
         );
@@ -119,10 +109,10 @@ fn what_helps(facts: &Facts<'_>, workload: &Workload<'_>) -> Remedy {
     match (state, uncordon(facts, workload)) {
         (ReplicaState::Pending, Some(uncordon)) if pod.node().is_none() => uncordon,
         (ReplicaState::Pending, _) if pod.node().is_none() => {
-            remedy("see why no node takes it:", describe(), None)
+            remedy("fix what keeps its pod Pending", describe(), None)
         }
         (ReplicaState::CrashLoops, _) => remedy(
-            "see how it ended:",
+            "fix what makes its pod crash",
             Some(facts.kubectl.line([
                 "logs",
                 name,
@@ -133,7 +123,7 @@ fn what_helps(facts: &Facts<'_>, workload: &Workload<'_>) -> Remedy {
             ])),
             None,
         ),
-        _ => remedy("see what it waits for:", describe(), None),
+        _ => remedy("fix what keeps its pod from becoming Ready", describe(), None),
     }
 }
 
@@ -159,14 +149,19 @@ pub fn below_ha(facts: &Facts<'_>) -> Vec<Finding> {
                 "{} runs one replica, so no other takes over when its node fails",
                 workload.key.name
             ),
-        ).shown_by(vec!["replicas: 1".to_owned()]).so(match info.loss {
+        )
+        .shown_by(vec!["replicas: 1".to_owned()])
+        .so(match info.loss {
             Loss::Served => {
-                "its webhooks and APIs are down until it runs on another node, which takes minutes after a node fails"
+                "its webhooks and APIs are down until it runs on another node, which takes \
+                    minutes after a node fails"
                     .to_owned()
             }
-            Loss::FeatureLabels => "labels of new and changed nodes are not updated until it runs on another node"
+            Loss::FeatureLabels => "labels of new and changed nodes are not updated until it \
+                runs on another node"
                 .to_owned(),
-            Loss::Storage => "no volume is provisioned until it runs on another node; mounted ones keep working"
+            Loss::Storage => "no volume is provisioned until it runs on another node. Mounted \
+                ones keep working"
                 .to_owned(),
             Loss::Housekeeping => "little is missed".to_owned(),
         });
@@ -187,14 +182,13 @@ pub(super) fn standbys(facts: &Facts<'_>, workload: &Workload<'_>) -> (Remedy, V
     let collide = binds && !spread::enforced(facts.snapshot, workload);
     // The chart has its replicas elect a leader once there are two.
     let leaderless = workload.id == Some(ComponentId::NfdMaster) && workload.elections.is_empty();
-    let apart =
-        if binds { ", each on a node of its own, as they bind a port of the node" } else { "" };
+    let apart = if binds { ", on different nodes because of their host port" } else { "" };
     let run = |replicas: u32| {
         let key = workload.values_key(facts, |home, id, deployment| {
             values::standbys(home, id, deployment, replicas, nodes)
         });
         let command = (!collide && !leaderless).then(|| scale(facts, workload, replicas));
-        remedy(format!("run {replicas} replicas{apart}:"), command, key)
+        remedy(format!("run {replicas} replicas of {}{apart}:", workload.key.name), command, key)
     };
     let none = remedy("add a node that can run a second replica: none has room for it", None, None);
     let fewer = three.then(|| run(2));

@@ -62,13 +62,13 @@ pub fn recreate(facts: &Facts<'_>) -> Vec<Finding> {
             .filter(|_| id != ComponentId::Worker);
         item.remedy = remedy(
             if id == ComponentId::Worker {
-                "leave it: the chart means it so, as two versions of its API would undo each \
-                    other's registration; upgrade when a pause does no harm"
+                "upgrade when an outage is acceptable. The chart uses Recreate because two \
+                    versions of its API conflict"
             } else if info.loss == Loss::Served {
-                "RollingUpdate keeps it served, at the price of two versions of its API side by \
-                    side during an upgrade; or accept the pause, with --accept strategy-recreate"
+                "use RollingUpdate, which runs two versions of its API during an upgrade. Or \
+                    use --accept strategy-recreate"
             } else {
-                "RollingUpdate keeps a replica running"
+                "use RollingUpdate, which keeps a replica running"
             },
             None,
             key,
@@ -93,9 +93,9 @@ pub fn surge_port(facts: &Facts<'_>) -> Vec<Finding> {
             workload,
             Code::SurgePortCollision,
             format!(
-                "the first new pod of a rollout of {} {} on a node where port {port} is in use, and {fate}",
+                "a rollout of {} {}: host port {port} is in use, so the new pod {fate}",
                 workload.key.name,
-                if collision.certain { "lands" } else { "may land" }
+                if collision.certain { "stalls" } else { "may stall" }
             ),
         );
         item.certainty = if collision.certain { Certainty::Certain } else { Certainty::Possible };
@@ -111,8 +111,7 @@ pub fn surge_port(facts: &Facts<'_>) -> Vec<Finding> {
             "the rollout, and with it the upgrade, does not finish on its own".to_owned();
         let key = workload.values_key(facts, |home, id, _| values::strategy(home, id, "Recreate"));
         item.remedy = remedy(
-            "let the rollout stop an old pod before it starts a new one: maxSurge 0, or Recreate; or have one node \
-                more than replicas:",
+            "let the rollout stop an old pod before it starts a new one, or add a node:",
             Some(make_room(facts, &workload.reference(), &workload.key.namespace, "strategy")),
             key,
         );
@@ -134,8 +133,8 @@ fn beside_themselves(facts: &Facts<'_>) -> Vec<Finding> {
                 Certainty::Certain,
                 object("DaemonSet", namespace, name),
                 format!(
-                    "an update of {name} makes a new pod beside the old one, which has its \
-                    port, and {fate}"
+                    "an update of {name} stalls: the old pod has the host port, so the new one \
+                        {fate}"
                 ),
             );
             let ports = host_ports::bound(&set.spec.template.spec);
@@ -189,9 +188,17 @@ pub fn stalls(facts: &Facts<'_>) -> Vec<Finding> {
         let item = at_risk(
             workload,
             Code::RolloutStalls,
-            format!("a rollout of {name} will stall: no node takes a new pod beside the old ones"),
-        ).shown_by(evidence).fact("maxUnavailable 0: no old pod goes before a new one is Ready").so("the new pod stays Pending; the old ones keep running, and the upgrade does not finish on its own").fix(remedy(
-            "let the rollout stop an old pod before it starts a new one; or have one node more than replicas:",
+            format!(
+                "a rollout of {name} stalls: no node has room for a new pod while the old \
+                ones run"
+            ),
+        )
+        .shown_by(evidence)
+        .fact("maxUnavailable 0: no old pod stops before a new one is Ready")
+        .so("the new pod stays Pending. The old ones keep running, and the \
+            upgrade does not finish on its own")
+        .fix(remedy(
+            "let the rollout stop an old pod before it starts a new one, or add a node:",
             Some(make_room(facts, &workload.reference(), &workload.key.namespace, "strategy")),
             None,
         ));

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::checks::{finding, listed, object};
+use crate::checks::{finding, first_request, listed, object};
 use crate::cluster::objects::Webhook;
 use crate::findings::codes::Code;
 use crate::findings::finding::{Certainty, Finding, Severity};
@@ -42,17 +42,23 @@ pub fn single_endpoint(facts: &Facts<'_>) -> Vec<Finding> {
                 gap(facts, workload),
                 Certainty::Certain,
                 object("Service", namespace, name),
-                format!("one pod alone, {} on {node}, serves {name}", pod.metadata.name),
+                format!("the API server calls Service {name}, which has only one ready endpoint"),
             )
             .on(node.to_owned())
-            .shown_by(vec![format!("called there: {}", listed(&names))]);
+            .shown_by(vec![
+                format!("endpoint {} on {node}", pod.metadata.name),
+                format!("called there: {}", listed(&names)),
+            ]);
             let affected = affected_requests(facts, (namespace, name));
             item.consequence = if affected.is_empty() {
                 format!(
                     "if it fails, the API server rejects the requests that {name} has to approve"
                 )
             } else {
-                format!("if it fails, the API server rejects: {}", listed(&affected))
+                format!(
+                    "if it fails, the API server rejects requests to {}",
+                    first_request(&affected)
+                )
             };
             if workload.desired.is_some_and(|wanted| wanted > 1) {
                 item.remedy = remedy(
@@ -101,11 +107,11 @@ fn outside(facts: &Facts<'_>) -> Vec<Finding> {
                 format!("the webhooks of {name} are called at one address, {address}"),
             )
             .shown_by(vec!["the worker runs outside of the cluster".to_owned()])
-            .so("further workers get no calls; without that one the API server \
-                refuses what it should ask")
+            .so("further workers get no calls. If that one fails, the API server rejects the \
+                requests")
             .fix(remedy(
-                "keep one worker in this topology; for redundancy run the worker in the cluster, \
-                    by the operator's chart",
+                "keep one worker in this topology. For redundancy, run the worker in the \
+                    cluster with the operator's chart",
                 None,
                 None,
             ));

@@ -87,8 +87,7 @@ pub fn share_node(facts: &Facts<'_>) -> Vec<Finding> {
             item.otherwise = Vec::from_iter(constrain(facts, workload));
             item.otherwise.push(uncordon(facts, workload).unwrap_or_else(|| {
                 remedy(
-                    "make room on other nodes, or loosen the pods' own rules: a pod that is deleted \
-                        now lands on the same node again",
+                    "free room on another node, or loosen the pods' scheduling rules",
                     None,
                     None,
                 )
@@ -115,7 +114,7 @@ fn move_one(facts: &Facts<'_>, workload: &Workload<'_>, pods: &[&Pod]) -> Remedy
         workload.values_key(facts, values::spread)
     };
     remedy(
-        "keep them apart; deleting one lets its replacement land elsewhere:",
+        "delete one, so that its replacement is scheduled on another node:",
         chosen.map(|pod| {
             facts.kubectl.line(["delete", "pod", &pod.metadata.name, "-n", &workload.key.namespace])
         }),
@@ -139,7 +138,7 @@ fn constrain(facts: &Facts<'_>, workload: &Workload<'_>) -> Option<Remedy> {
     let patch = patch.to_string();
     let words = ["patch", &reference, "-n", namespace, "--type=merge", "-p", &patch];
     Some(remedy(
-        "keep them apart; this replaces all its pods:",
+        "spread them over the nodes, which replaces all its pods:",
         Some(facts.kubectl.line(words)),
         None,
     ))
@@ -224,11 +223,7 @@ pub fn too_few_nodes(facts: &Facts<'_>) -> Vec<Finding> {
         } else {
             "some of them share a node".to_owned()
         };
-        item.remedy = remedy(
-            "more nodes that it tolerates and that its selectors match, or fewer replicas",
-            None,
-            None,
-        );
+        item.remedy = remedy("add nodes that can run it, or run fewer replicas", None, None);
         found.push(item);
     }
     found
@@ -344,13 +339,17 @@ pub fn not_enforced(facts: &Facts<'_>) -> Vec<Finding> {
             Code::SpreadNotEnforced,
             Severity::Info,
             "its replicas may be scheduled on the same node".to_owned(),
-        ).shown_by(vec![
-            "no topology spread constraint with DoNotSchedule over host names that counts its pods, and no required anti-affinity"
+        )
+        .shown_by(vec![
+            "no topology spread constraint with DoNotSchedule over host names that counts its \
+                pods, and no required anti-affinity"
                 .to_owned(),
-        ]).so("after drains and restarts they may share a node");
+        ])
+        .so("after drains and restarts they may share a node");
         let key = workload.values_key(facts, values::spread);
         item.remedy = remedy(
-            "a topology spread constraint with DoNotSchedule, with no more replicas than nodes",
+            "add a topology spread constraint with DoNotSchedule, and run no more replicas \
+                than nodes",
             None,
             key,
         );

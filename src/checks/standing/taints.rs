@@ -28,7 +28,10 @@ pub fn everything(facts: &Facts<'_>) -> Vec<Finding> {
             workload,
             Code::ToleratesEverything,
             format!("{} tolerates every taint, that of a cordon too", workload.key.name),
-        ).shown_by(vec![format!("a toleration without a key, operator Exists, of {effect}")]).so("evicted pods may be scheduled on the drained node again, and pods on a dead node are never replaced");
+        )
+        .shown_by(vec![format!("a toleration without a key, operator Exists, of {effect}")])
+        .so("evicted pods may be scheduled on the drained node again, and \
+            pods on a dead node are never replaced");
         let key = workload.values_key(facts, |home, id, _| values::tolerations(home, id));
         item.remedy = remedy(
             "tolerate control-plane nodes alone, and upgrade with --reset-then-reuse-values, as \
@@ -83,9 +86,7 @@ pub fn not_tolerated(facts: &Facts<'_>) -> Vec<Finding> {
             workload.values_key(facts, |home, id, _| Some(home.key(id.info().tolerations_key)));
         item.remedy = remedy(
             match key {
-                Some(key) => format!(
-                    "add the taint to {key}, beside those that are there, or remove it from the nodes"
-                ),
+                Some(key) => format!("add the taint to {key}, or remove it from the nodes"),
                 None => "tolerate the taint, or remove it from the nodes".to_owned(),
             },
             None,

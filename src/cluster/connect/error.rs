@@ -207,93 +207,136 @@ impl ConnectError {
     pub fn hint(&self) -> Option<String> {
         Some(match self {
             Self::NoKubeconfig { .. } => "set KUBECONFIG or give --kubeconfig FILE; or judge \
-                files instead of a cluster with -f".to_owned(),
-            Self::ReadKubeconfig { source, .. } if source.kind() == std::io::ErrorKind::PermissionDenied => {
+                files instead of a cluster with -f"
+                .to_owned(),
+            Self::ReadKubeconfig { source, .. }
+                if source.kind() == std::io::ErrorKind::PermissionDenied =>
+            {
                 "let this user read the file, or name another one with --kubeconfig".to_owned()
             }
             Self::ReadKubeconfig { .. } => "name a file that exists with --kubeconfig or \
-                KUBECONFIG".to_owned(),
+                KUBECONFIG"
+                .to_owned(),
             Self::BrokenKubeconfig { .. } => "`kubectl config view` fails on it too; correct that \
-                line".to_owned(),
+                line"
+                .to_owned(),
             Self::NoCurrentContext { known, .. } if known.is_empty() => {
-                "the kubeconfig has no context at all; name another file with --kubeconfig".to_owned()
+                "the kubeconfig has no context at all; name another file with --kubeconfig"
+                    .to_owned()
             }
-            Self::NoCurrentContext { known, .. } => format!("choose one with --context: {}", list(known)),
-            Self::UnknownName { what, name, known, .. } => match closest(name, known.iter().map(String::as_str)) {
-                Some(close) => format!("did you mean {close:?}?"),
-                None if known.is_empty() => format!("the kubeconfig has no {what} at all"),
-                None => format!("it has: {}", list(known)),
-            },
+            Self::NoCurrentContext { known, .. } => {
+                format!("choose one with --context: {}", list(known))
+            }
+            Self::UnknownName { what, name, known, .. } => {
+                match closest(name, known.iter().map(String::as_str)) {
+                    Some(close) => format!("did you mean {close:?}?"),
+                    None if known.is_empty() => format!("the kubeconfig has no {what} at all"),
+                    None => format!("it has: {}", list(known)),
+                }
+            }
             Self::Settings(_) => return None,
             Self::Material { .. } => "correct the path or the data in the kubeconfig, or fetch \
-                the credentials anew".to_owned(),
-            Self::ExecMissing {
-                install: Some(install), ..
-            } => install.clone(),
-            Self::ExecMissing { command, install: None } => format!("install {command:?}, or put its directory on PATH"),
-            Self::ExecFailed { .. } => "log in again with the cloud's own command; `kubectl get \
-                nodes` fails in the same way".to_owned(),
-            Self::ExecForbidden { command, .. } => {
-                format!("put {command:?} into credentialPluginAllowlist there; `kubectl get \
-                    nodes` is refused in the same way")
+                the credentials anew"
+                .to_owned(),
+            Self::ExecMissing { install: Some(install), .. } => install.clone(),
+            Self::ExecMissing { command, install: None } => {
+                format!("install {command:?}, or put its directory on PATH")
             }
-            Self::Oidc { .. } => "log in again; `kubectl get nodes` fails in the same way".to_owned(),
+            Self::ExecFailed { .. } => "log in again with the cloud's own command; `kubectl get \
+                nodes` fails in the same way"
+                .to_owned(),
+            Self::ExecForbidden { command, .. } => {
+                format!(
+                    "put {command:?} into credentialPluginAllowlist there; `kubectl get \
+                    nodes` is refused in the same way"
+                )
+            }
+            Self::Oidc { .. } => {
+                "log in again; `kubectl get nodes` fails in the same way".to_owned()
+            }
             Self::Proxy { message, .. } if message.contains("authorization required") => {
                 "put the user and password into the proxy's URL (proxy-url, HTTPS_PROXY)".to_owned()
             }
             Self::Proxy { .. } => {
                 "check proxy-url in the kubeconfig and HTTPS_PROXY; NO_PROXY names servers that \
-                    are reached directly".to_owned()
+                    are reached directly"
+                    .to_owned()
             }
             Self::Unreachable { how, .. } => match how {
                 Unreachable::Refused => "nothing listens there: is the API server running, and is \
-                    this its address and port?".to_owned(),
-                Unreachable::Dns => "check the host name in the kubeconfig, the VPN and the DNS".to_owned(),
-                Unreachable::Timeout => "check the VPN, firewalls and the address; --request-timeout gives it longer".to_owned(),
+                    this its address and port?"
+                    .to_owned(),
+                Unreachable::Dns => {
+                    "check the host name in the kubeconfig, the VPN and the DNS".to_owned()
+                }
+                Unreachable::Timeout => "check the VPN, firewalls and the address; \
+                    --request-timeout gives it longer"
+                    .to_owned(),
                 Unreachable::Other => "check the address in the kubeconfig and the network on the \
-                    way".to_owned(),
+                    way"
+                .to_owned(),
             },
             Self::Tls { how, .. } => match how {
                 TlsFailure::UnknownAuthority => {
-                    "give the cluster's own authority with --certificate-authority FILE, or fetch the kubeconfig anew \
-                     (a rebuilt cluster has a new one)"
+                    "give the cluster's own authority with --certificate-authority FILE, or \
+                        fetch the kubeconfig anew (a rebuilt cluster has a new one)"
                         .to_owned()
                 }
                 TlsFailure::WrongName => "use an address that the certificate names, or give one \
-                    with --tls-server-name".to_owned(),
-                TlsFailure::Expired => "check this machine's clock; else renew the API server's \
-                    certificate".to_owned(),
+                    with --tls-server-name"
+                    .to_owned(),
+                TlsFailure::Expired => "check this machine's clock, or renew the API server's \
+                    certificate"
+                    .to_owned(),
                 TlsFailure::NotTls => "the port does not speak TLS: check the port, or use \
-                    http:// if that is meant".to_owned(),
+                    http:// if that is meant"
+                    .to_owned(),
                 TlsFailure::ClientCertificate => {
-                    "fetch the kubeconfig anew: its client certificate is missing, expired or of another cluster".to_owned()
+                    "fetch the kubeconfig anew: its client certificate is missing, expired or \
+                        of another cluster"
+                        .to_owned()
                 }
                 TlsFailure::Other => return None,
             },
             Self::Unauthorized { credential, .. } => match credential {
                 Credential::None => "the kubeconfig gives no credential for this cluster: check \
-                    its user, or give --token".to_owned(),
+                    its user, or give --token"
+                    .to_owned(),
                 Credential::Token => "the token has expired or is of another cluster: get a new \
-                    one".to_owned(),
-                Credential::TokenFile(path) => format!("the token in {path} has expired or is of \
-                    another cluster: get a new one"),
+                    one"
+                .to_owned(),
+                Credential::TokenFile(path) => format!(
+                    "the token in {path} has expired or is of \
+                    another cluster: get a new one"
+                ),
                 Credential::Certificate => {
                     "the client certificate is of another cluster or was signed by an old \
-                        authority: fetch the kubeconfig anew".to_owned()
+                        authority: fetch the kubeconfig anew"
+                        .to_owned()
                 }
-                Credential::Exec(command) => format!("log in again for {command:?}; the server \
-                    refused what it printed"),
-                Credential::Provider(name) => format!("log in again for the auth provider {name:?}"),
+                Credential::Exec(command) => format!(
+                    "log in again for {command:?}; the server \
+                    refused what it printed"
+                ),
+                Credential::Provider(name) => {
+                    format!("log in again for the auth provider {name:?}")
+                }
                 Credential::Password => "API servers stopped taking passwords in 1.19: fetch the \
-                    kubeconfig anew".to_owned(),
+                    kubeconfig anew"
+                    .to_owned(),
             },
-            Self::Impersonation { .. } => "leave out --as, or ask for the right to impersonate".to_owned(),
-            Self::NotKubernetes { message, .. } if message.contains("HTTP request to an HTTPS server") => {
+            Self::Impersonation { .. } => {
+                "leave out --as, or ask for permission to impersonate".to_owned()
+            }
+            Self::NotKubernetes { message, .. }
+                if message.contains("HTTP request to an HTTPS server") =>
+            {
                 "the port speaks TLS: use https://".to_owned()
             }
             Self::NotKubernetes { .. } => {
                 "check the address: a login page, a load balancer or another service may be in \
-                    its place".to_owned()
+                    its place"
+                    .to_owned()
             }
         })
     }

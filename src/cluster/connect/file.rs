@@ -180,7 +180,7 @@ impl Lock {
             }
         }
         Err(io::Error::other(format!(
-            "somebody else changes it; if not, remove {}",
+            "another program is changing it. If not, remove {}",
             path.display()
         )))
     }

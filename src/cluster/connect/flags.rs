@@ -41,7 +41,7 @@ pub struct ConnectionFlags {
     #[arg(long, global = true, value_name = "NAME")]
     pub user: Option<String>,
 
-    /// Namespace of the install (never taken from the context)
+    /// Namespace of the installation (never taken from the context)
     #[arg(short, long, global = true, value_name = "NAME")]
     pub namespace: Option<String>,
 
@@ -113,7 +113,7 @@ pub struct ConnectionFlags {
     #[arg(long, global = true, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     pub kuberc: Option<PathBuf>,
 
-    /// How long one request may take with its body: 30s, 1m, a bare number of seconds, 0 for ever
+    /// Time limit for one request: 30s, 1m, a number of seconds, or 0 for none
     #[arg(long, global = true, value_name = "DURATION", default_value = "30s", value_parser = request_timeout)]
     pub request_timeout: RequestTimeout,
 

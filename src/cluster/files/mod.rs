@@ -59,7 +59,7 @@ const FENCE: &str =
 
 /// What to do about an object that no cluster can hold.
 const REFUSED: &str =
-    "the API server would refuse this object too: correct the field or capture the object again";
+    "the API server would reject this object too: correct the field or capture the object again";
 
 /// How much of an input is looked at to tell its format.
 const BEGINNING: u64 = 1 << 20;
@@ -287,7 +287,7 @@ fn no_budgets(snapshot: &Snapshot, stated: &BTreeSet<Kind>, held: &Held) -> Opti
             && stated.iter().all(|kind| GET_ALL.contains(kind));
         return all.then(|| {
             assumed(
-                "there are no disruption budgets",
+                "there are no PDBs",
                 "the files hold none, and `kubectl get all` leaves them out",
             )
         });
@@ -295,7 +295,7 @@ fn no_budgets(snapshot: &Snapshot, stated: &BTreeSet<Kind>, held: &Held) -> Opti
     match in_single_namespaces(held, budgets)?.as_slice() {
         [one] if snapshot.objects.namespaces().len() > 1 && stated.contains(&budgets) => {
             Some(assumed(
-                &format!("there are no disruption budgets outside of namespace {one}"),
+                &format!("there are no PDBs outside of namespace {one}"),
                 "the list of them holds those of one namespace",
             ))
         }

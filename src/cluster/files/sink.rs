@@ -211,8 +211,8 @@ fn classify(head: &Head) -> Result<Class, InputError> {
 
 /// Two snapshots in one question.
 pub(super) fn two_snapshots() -> InputError {
-    InputError::new("a second snapshot: what was read, and when, is told by one")
-        .with_hint("give one snapshot; other files may stand beside it")
+    InputError::new("a second snapshot: only one can say what was read, and when")
+        .with_hint("give one snapshot, with or without other files")
 }
 
 /// What tells a list of `kubectl cluster-info dump` up to 1.13, which wrote neither kind nor

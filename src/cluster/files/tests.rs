@@ -224,7 +224,8 @@ fn a_dump_is_read_without_its_logs() {
 
 #[test]
 fn what_a_chat_or_an_old_editor_left_is_named() {
-    insta::assert_snapshot!(fault(b"apiVersion: v1\nkind: Pod\nmetadata: {name: a, annotations: {a: gr\xf6\xdfer}}\n"), @r#"
+    insta::assert_snapshot!(fault(b"apiVersion: v1\nkind: Pod\nmetadata: {name: a, annotations: {a: \
+        gr\xf6\xdfer}}\n"), @r#"
     cannot read in.yaml, line 3, column 40: neither YAML nor JSON: the byte 0xf6 is not text in UTF-8
       3 | metadata: {name: a, annotations: {a: gr��er}}
         |                                        ^
@@ -306,17 +307,18 @@ fn the_excerpt_is_of_the_place() {
     cannot read in.yaml, line 1, column 114: List: metadata: expected an object, found the number 5
       1 | , "metadata": 5}
         |               ^
-    hint: the API server would refuse this object too: correct the field or capture the object again
+    hint: the API server would reject this object too: correct the field or capture the object again
     "#);
     insta::assert_snapshot!(fault(format!(r#"{{"apiVersion":"v1","kind":"List","items":[{pod},"#)), @r#"
     cannot read in.yaml, line 1, column 100: the input ends in the middle of a value
     hint: the input is cut: capture it again
     "#);
-    insta::assert_snapshot!(fault("apiVersion: v1\nkind: Pod\nmetadata: {annotations: {a: 名前}, labels: 1}\n"), @r#"
+    insta::assert_snapshot!(fault("apiVersion: v1\nkind: Pod\nmetadata: {annotations: {a: 名前}, \
+        labels: 1}\n"), @r#"
     cannot read in.yaml, line 3, column 42: Pod: metadata.labels: expected an object, found the number 1
       3 | metadata: {annotations: {a: 名前}, labels: 1}
         |                                            ^
-    hint: the API server would refuse this object too: correct the field or capture the object again
+    hint: the API server would reject this object too: correct the field or capture the object again
     "#);
 }
 
@@ -345,7 +347,8 @@ fn files_that_contradict_themselves() {
     assert_eq!(lacking(&owned, Kind::ReplicaSet), Some(Reason::NotWhole));
     assert_eq!(lacking(&owned, Kind::StatefulSet), None);
     let mounts = format!(
-        "{POD}spec: {{nodeName: n, volumes: [{{name: v, persistentVolumeClaim: {{claimName: c}}}}]}}"
+        "{POD}spec: {{nodeName: n, volumes: [{{name: v, persistentVolumeClaim: \
+            {{claimName: c}}}}]}}"
     );
     assert_eq!(lacking(&mounts, Kind::PersistentVolumeClaim), Some(Reason::NotWhole));
     assert_eq!(lacking(POD, Kind::PersistentVolumeClaim), None);
@@ -368,7 +371,7 @@ fn files_that_contradict_themselves() {
     "#);
     insta::assert_snapshot!(fault("{apiVersion: v1, kind: Node, metadata: {name: --all}}"), @r#"
     cannot read in.yaml: Node --all: metadata.name begins with `-`
-    hint: the API server would refuse this object too: correct the field or capture the object again
+    hint: the API server would reject this object too: correct the field or capture the object again
     "#);
 }
 
@@ -535,10 +538,7 @@ fn budgets_of_one_namespace_are_supposed_to_be_all() {
     let supposed = |text: &str| {
         load(text).unwrap().assumed.into_iter().map(|assumed| assumed.what).collect::<Vec<_>>()
     };
-    assert_eq!(
-        supposed(&listed(budget)),
-        ["there are no disruption budgets outside of namespace app"]
-    );
+    assert_eq!(supposed(&listed(budget)), ["there are no PDBs outside of namespace app"]);
     let other = budget.replace("namespace: app", "namespace: kube-system");
     assert!(supposed(&listed(&format!("{budget}, {other}"))).is_empty());
     let all = [
@@ -678,7 +678,7 @@ fn wrong_types_name_object_field_and_place() {
     cannot read in.yaml, line 15, column 17 (document 2): Pod x/b: spec.containers[0].ports[0].hostPort: expected a whole number, found the text "http"
       15 |     - hostPort: http
          |                 ^
-    hint: the API server would refuse this object too: correct the field or capture the object again
+    hint: the API server would reject this object too: correct the field or capture the object again
     "#);
     insta::assert_snapshot!(fault("apiVersion: v1\nkind: Node\nmetadata:\n  name: n\n  labels:\n    example.com/gpu: true\n"), @r#"
     cannot read in.yaml, line 6, column 22: Node n: metadata.labels["example.com/gpu"]: expected text, found true
@@ -690,39 +690,41 @@ fn wrong_types_name_object_field_and_place() {
     cannot read in.yaml, line 6, column 9: Pod b: spec: expected an object, found a list
       6 |   spec: []
         |         ^
-    hint: the API server would refuse this object too: correct the field or capture the object again
+    hint: the API server would reject this object too: correct the field or capture the object again
     "#);
     insta::assert_snapshot!(fault("{\"apiVersion\":\"v1\",\n \"items\": [\n  {\"kind\": \"Pod\", \"apiVersion\": \"v1\"},\n  {\"kind\": \"PodDisruptionBudget\", \"apiVersion\": \"policy/v1\",\n   \"metadata\": {\"name\": \"é\", \"namespace\": \"x\"},\n   \"spec\": {\"minAvailable\": [1]}}], \"kind\": \"List\"}"), @r#"
     cannot read in.yaml, line 6, column 29: PodDisruptionBudget x/é: spec.minAvailable: expected a whole number or text, found a list
       6 |    "spec": {"minAvailable": [1]}}
         |                             ^
-    hint: the API server would refuse this object too: correct the field or capture the object again
+    hint: the API server would reject this object too: correct the field or capture the object again
     "#);
     insta::assert_snapshot!(fault(r#"{"kind":"Pod","apiVersion":"v1","metadata":{"name":"a"},"spec":[]}"#), @r#"
     cannot read in.yaml, line 1, column 64: Pod a: spec: expected an object, found a list
       1 | ind":"Pod","apiVersion":"v1","metadata":{"name":"a"},"spec":[]}
         |                                                             ^
-    hint: the API server would refuse this object too: correct the field or capture the object again
+    hint: the API server would reject this object too: correct the field or capture the object again
     "#);
     insta::assert_snapshot!(fault(r#"{"kind":"Pod","apiVersion":"v1","metadata":{"name":"a","ownerReferences":[{"controller":"yes"}]}}"#), @r#"
     cannot read in.yaml, line 1, column 89: Pod a: metadata.ownerReferences[0].controller: expected true or false, found the text "yes"
       1 | v1","metadata":{"name":"a","ownerReferences":[{"controller":"yes"}]}}
         |                                                             ^
-    hint: the API server would refuse this object too: correct the field or capture the object again
+    hint: the API server would reject this object too: correct the field or capture the object again
     "#);
     insta::assert_snapshot!(fault(r#"{"kind":["Pod"],"apiVersion":"v1"}"#), @r#"
     cannot read in.yaml, line 1, column 9: object: kind: expected text, found a list
       1 | {"kind":["Pod"],"apiVersion":"v1"}
         |         ^
-    hint: the API server would refuse this object too: correct the field or capture the object again
+    hint: the API server would reject this object too: correct the field or capture the object again
     "#);
-    insta::assert_snapshot!(fault("apiVersion: apps/v1\nkind: Deployment\nspec: {replicas: 99999999999999999999}\n"), @r#"
+    insta::assert_snapshot!(fault("apiVersion: apps/v1\nkind: Deployment\nspec: {replicas: \
+        99999999999999999999}\n"), @r#"
     cannot read in.yaml, line 3, column 18: Deployment: spec.replicas: expected a whole number, found the number 1e+20
       3 | spec: {replicas: 99999999999999999999}
         |                  ^
-    hint: the API server would refuse this object too: correct the field or capture the object again
+    hint: the API server would reject this object too: correct the field or capture the object again
     "#);
-    insta::assert_snapshot!(fault("apiVersion: apps/v1\nkind: Deployment\nspec: {selector: {matchExpressions: [{operator: 1}]}}\n"), @r#"
+    insta::assert_snapshot!(fault("apiVersion: apps/v1\nkind: Deployment\nspec: {selector: \
+        {matchExpressions: [{operator: 1}]}}\n"), @r#"
     cannot read in.yaml, line 3, column 49: Deployment: spec.selector.matchExpressions[0].operator: expected text, found the number 1
       3 | spec: {selector: {matchExpressions: [{operator: 1}]}}
         |                                                 ^
@@ -784,19 +786,21 @@ fn broken_inputs_say_where_and_why() {
     cannot read in.yaml, line 1, column 50: PodList: items: expected a list, found an object
       1 | {"apiVersion": "v1", "kind": "PodList", "items": {"a": []}}
         |                                                  ^
-    hint: the API server would refuse this object too: correct the field or capture the object again
+    hint: the API server would reject this object too: correct the field or capture the object again
     "#);
-    insta::assert_snapshot!(fault(format!("{POD}---\nkind: List\napiVersion: v1\nitems: [{{kind: NodeList, apiVersion: v1, items: 1}}]")), @r#"
+    insta::assert_snapshot!(fault(format!("{POD}---\nkind: List\napiVersion: v1\nitems: [{{kind: NodeList, \
+        apiVersion: v1, items: 1}}]")), @r#"
     cannot read in.yaml, line 7, column 49 (document 2): NodeList: items: expected a list, found the number 1
       7 | items: [{kind: NodeList, apiVersion: v1, items: 1}]
         |                                                 ^
-    hint: the API server would refuse this object too: correct the field or capture the object again
+    hint: the API server would reject this object too: correct the field or capture the object again
     "#);
     insta::assert_snapshot!(fault("apiVersion: v1\nkind: List\nitems: []\n"), @r#"
     cannot read in.yaml: no objects: the lists are empty
     hint: capture what matters most: `kubectl get nodes,pods,poddisruptionbudgets.policy -A -o yaml > cluster.yaml`; if that printed no error, read it with `-f cluster.yaml --complete`
     "#);
-    insta::assert_snapshot!(fault("apiVersion: v1\nkind: PodList\nmetadata: {continue: abc}\nitems: []\n"), @r#"
+    insta::assert_snapshot!(fault("apiVersion: v1\nkind: PodList\nmetadata: {continue: abc}\nitems: \
+        []\n"), @r#"
     cannot read in.yaml, line 1, column 1: this PodList is one page of a longer list (metadata.continue is set)
       1 | apiVersion: v1
         | ^
@@ -901,11 +905,12 @@ fn what_is_no_text() {
         |            ^
     hint: correct this place, or capture the objects again
     "#);
-    insta::assert_snapshot!(fault("kind: Pod\napiVersion: v1\nmetadata: {name: \"\\u001b[31m\", labels: 1}\n"), @r#"
+    insta::assert_snapshot!(fault("kind: Pod\napiVersion: v1\nmetadata: {name: \"\\u001b[31m\", \
+        labels: 1}\n"), @r#"
     cannot read in.yaml, line 3, column 40: Pod �[31m: metadata.labels: expected an object, found the number 1
       3 | metadata: {name: "\u001b[31m", labels: 1}
         |                                        ^
-    hint: the API server would refuse this object too: correct the field or capture the object again
+    hint: the API server would reject this object too: correct the field or capture the object again
     "#);
 }
 

@@ -49,7 +49,7 @@ pub(super) fn add_defaults(snapshot: &Snapshot, namespace: &str, spec: &mut PodS
 pub(super) fn obstacles(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> Vec<Obstacle> {
     if let Err(missing) = snapshot.limit_ranges.in_namespace(namespace) {
         return vec![Obstacle::Unread {
-            what: format!("whether a limit range of namespace {namespace} refuses replacements"),
+            what: format!("whether a limit range of namespace {namespace} rejects replacements"),
             missing,
         }];
     }

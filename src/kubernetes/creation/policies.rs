@@ -67,7 +67,7 @@ pub fn may_deny(snapshot: &Snapshot, request: &Request<'_>, requested: &str) -> 
         if denies > 0 && concerns(snapshot, &policy.spec.match_constraints, request, false) {
             found.push(Obstacle::Undecided {
                 what: what(&format!("the validating admission policy {name}")),
-                why: "its CEL expressions are not evaluated".to_owned(),
+                why: "its CEL expressions are not evaluated (try --dry-run=server)".to_owned(),
                 told_by: Vec::new(),
             });
         }
@@ -106,7 +106,7 @@ fn mutating(
     denying
         .map(|policy| Obstacle::Undecided {
             what: what(&format!("the mutating admission policy {}", policy.metadata.name)),
-            why: "its CEL expressions are not evaluated".to_owned(),
+            why: "its CEL expressions are not evaluated (try --dry-run=server)".to_owned(),
             told_by: Vec::new(),
         })
         .collect()

@@ -295,7 +295,7 @@ fn best_effort(spec: &PodSpec) -> bool {
 /// Why the quotas of a namespace do not tell whether a pod is let in.
 pub fn unknown(namespace: &str, quota: &str, why: impl Into<String>) -> Obstacle {
     Obstacle::Undecided {
-        what: format!("whether quota {quota} of namespace {namespace} refuses replacements"),
+        what: format!("whether quota {quota} of namespace {namespace} rejects replacements"),
         why: why.into(),
         told_by: Vec::new(),
     }

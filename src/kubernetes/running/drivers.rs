@@ -23,10 +23,7 @@ pub(super) fn obstacles(
             nodes: NodeSet::first_of(placement.size()).split(&with).0,
             certain: true,
             only_choice: false,
-            why: format!(
-                "the driver {driver} of its volumes is not registered there, so it waits in \
-                    ContainerCreating"
-            ),
+            why: format!("CSI driver {driver} is not registered there"),
         };
         with.contains(here).then(obstacle).filter(|obstacle| !obstacle.nodes.is_empty())
     };

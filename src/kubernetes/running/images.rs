@@ -24,10 +24,7 @@ pub(super) fn obstacles(
             certain: false,
             // Most images are for several architectures, and few for several systems.
             only_choice: label == ARCHITECTURE,
-            why: format!(
-                "the pod that it replaces runs on {own}, and its image may have nothing for \
-                    another {kind}"
-            ),
+            why: format!("its image runs on {own} now, and may not support another {kind}"),
         };
         (!obstacle.nodes.is_empty()).then_some(obstacle)
     };

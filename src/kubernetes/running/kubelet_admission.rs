@@ -15,7 +15,7 @@ pub(super) fn obstacles(placement: &Placement<'_>, incoming: &Incoming<'_>) -> V
         nodes: others(placement, OS, own),
         certain: true,
         only_choice: false,
-        why: format!("its kubelet rejects pods whose operating system is {own}"),
+        why: format!("the kubelet there rejects pods whose operating system is {own}"),
     };
     stated_systems(incoming)
         .map(rejected)
@@ -52,6 +52,6 @@ fn groups(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Option<Obstacle
         nodes: placement.ids().filter(lacks).collect(),
         certain: false,
         only_choice: false,
-        why: "its kubelet may reject pods with supplementalGroupsPolicy Strict".to_owned(),
+        why: "the kubelet there may reject pods with supplementalGroupsPolicy Strict".to_owned(),
     })
 }

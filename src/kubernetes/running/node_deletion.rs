@@ -12,6 +12,6 @@ pub(super) fn obstacles(placement: &Placement<'_>) -> Option<Obstacle> {
         nodes,
         certain: false,
         only_choice: false,
-        why: "it is being deleted, and its pods with it".to_owned(),
+        why: "the node is being deleted".to_owned(),
     })
 }

@@ -18,7 +18,7 @@ pub(super) fn obstacles(placement: &Placement<'_>) -> Option<Obstacle> {
         nodes,
         certain: true,
         only_choice: false,
-        why: "it is not Ready, and no pod starts there until it is".to_owned(),
+        why: "the node is NotReady".to_owned(),
     })
 }
 

@@ -27,8 +27,7 @@ pub(super) fn obstacles(
         certain: true,
         only_choice: false,
         why: format!(
-            "its container runtime has no handler {handler} for the runtime class \
-            {name}, so it waits in ContainerCreating"
+            "the container runtime there has no handler {handler} for RuntimeClass {name}"
         ),
     })
     .filter(|obstacle| !obstacle.nodes.is_empty())

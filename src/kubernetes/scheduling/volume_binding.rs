@@ -465,7 +465,7 @@ mod tests {
             WaitForFirstConsumer, allowedTopologies: [{matchLabelExpressions: [{key: zone, \
             values: [y]}]}]}\nclass now {provisioner: p.example}";
         let snapshot = cluster(&zoned(classes));
-        let unknown = "? where volume v can be used: its new claim is bound at once, to a volume \
+        let unknown = "? where volume v can be used: its new claim is bound immediately, to a volume \
             that does not exist yet";
         assert_eq!(said(&snapshot, &ephemeral("storageClassName: later")), [NOTHING, "fits"]);
         assert_eq!(said(&snapshot, &ephemeral("storageClassName: now")), [unknown; 2]);
@@ -492,7 +492,7 @@ mod tests {
         );
         assert_eq!(
             said(&cluster(&zoned(&going)), &named),
-            ["? when claim v-0, which is being deleted, is gone and made anew"; 2]
+            ["? when claim v-0, which is being deleted, is recreated"; 2]
         );
     }
 

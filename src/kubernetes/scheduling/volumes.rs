@@ -108,7 +108,7 @@ impl<'a> Source<'a> {
             // Its StatefulSet waits until it is gone
             // (`pkg/controller/statefulset/stateful_pod_control.go`).
             (Ok(Some(claim)), Some(_)) if claim.metadata.terminating() => Self::Unknown(
-                format!("when claim {name}, which is being deleted, is gone and made anew").into(),
+                format!("when claim {name}, which is being deleted, is recreated").into(),
             ),
             (Ok(Some(claim)), _) => Self::Claim(claim),
         })
@@ -222,7 +222,7 @@ impl<'a> PodVolumes<'a> {
             }
             Ok(_) => Decision::Unknown(
                 format!(
-                    "where volume {} can be used: its new claim is bound at once, to a volume \
+                    "where volume {} can be used: its new claim is bound immediately, to a volume \
                         that does not exist yet",
                     volume.name
                 )

@@ -70,7 +70,10 @@ pub async fn installed(
 ) -> Result<Source, Failure> {
     let Some(release) = release.or(install.map(|install| install.release)) else {
         let hint = "say which release it is, with --release NAME and -n NAMESPACE".to_owned();
-        return Err(Failure::unreadable("there is no GPUStack install to be found", Some(hint)));
+        return Err(Failure::unreadable(
+            "there is no GPUStack installation to be found",
+            Some(hint),
+        ));
     };
     let namespace = match (&connection.namespace, install) {
         (Some(namespace), _) => namespace.clone(),

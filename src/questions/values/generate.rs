@@ -18,13 +18,11 @@ use super::{cluster, files, nodes as count};
 /// Arguments of `values generate`.
 #[derive(Args, Clone, Debug)]
 #[command(
-    before_help = "Examples:\n  kubectl gpustack-ha values generate -O ha.yaml\n  kubectl \
-        gpustack-ha values generate --nodes 3",
     after_help = "Exit codes: 0 written; 2 usage, or FILE exists; 3 the cluster cannot be read, \
-        or its install takes no values."
+        or its installation takes no values."
 )]
 pub struct GenerateArgs {
-    /// For a cluster in which so many nodes take replicas, instead of the one that is there
+    /// Assume this many nodes, and read no cluster
     #[arg(long = "nodes", id = "count", value_name = "N", value_parser = count, conflicts_with = "filename")]
     pub nodes: Option<usize>,
 
@@ -81,7 +79,7 @@ async fn site(args: &GenerateArgs, connection: &ConnectionFlags) -> Result<Site,
     let install = cluster::install(&snapshot, args.install.release.as_deref(), connection)?;
     if let Some(why) = install.as_ref().and_then(unreachable_by_values) {
         return Err(Failure::unreadable(
-            "no values file would reach this install",
+            "no values file would reach this installation",
             Some(why.to_owned()),
         ));
     }
@@ -90,8 +88,8 @@ async fn site(args: &GenerateArgs, connection: &ConnectionFlags) -> Result<Site,
         Failure::unreadable(format!("cannot count the nodes: {missing}"), Some(hint))
     })?;
     if site.nodes == 0 {
-        let hint = "a node has to be Ready, and to have no taint but the control plane's; --nodes \
-            N supposes some"
+        let hint = "a node has to be Ready, and to have no taint but the control plane's; \
+            --nodes N assumes some"
             .to_owned();
         return Err(Failure::unreadable("no node of this cluster takes replicas", Some(hint)));
     }

@@ -30,50 +30,49 @@ use super::{cluster, files, fix, nodes as count};
 /// Arguments of `values lint`.
 #[derive(Args, Clone, Debug)]
 #[command(
-    before_help = "Examples:\n  kubectl gpustack-ha values lint ha.yaml --nodes 3\n  kubectl \
-        gpustack-ha values lint --installed",
     after_help = "Exit codes: 0 safe; 1 at-risk or unsafe (see --fail-on); 2 usage; 3 a file or \
-        the cluster cannot be read, or helm would refuse a file."
+        the cluster cannot be read, or helm would reject a file."
 )]
 pub struct LintArgs {
-    /// Values files, in the order in which helm takes them with -f; - for standard input
+    /// Values files in the order of helm's -f, or - for standard input
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     pub files: Vec<PathBuf>,
 
-    /// How many nodes take replicas
+    /// Assume this many nodes can run replicas
     #[arg(long = "nodes", id = "count", value_name = "N", value_parser = count, conflicts_with_all = ["cluster", "filename"])]
     pub nodes: Option<usize>,
 
-    /// Count the nodes of the cluster that take replicas: of the current one, or of the one named
-    /// in the kubeconfig
+    /// Count the nodes of the current or named cluster
     // Elsewhere this is kubectl's flag, which takes its value after a space too; here a file may
     // follow it.
     #[arg(long, value_name = "NAME", num_args = 0..=1, require_equals = true, default_missing_value = "")]
     pub cluster: Option<String>,
 
-    /// Version of the operator's chart, where the files do not name it: keys that a later one brought
-    /// are told
+    /// Assume this version of the operator's chart
+    ///
+    /// It applies where the files name none. Keys of later versions are reported.
     #[arg(long, value_name = "VERSION")]
     pub chart_version: Option<String>,
 
-    /// Check the values of the running release; files besides are taken as an upgrade would add
-    /// them
+    /// Check the values of the running release
+    ///
+    /// Files are added to them as an upgrade would add them.
     #[arg(long, conflicts_with = "filename")]
     pub installed: bool,
 
-    /// Show how to change what has one right fix, and ask before writing it
+    /// Fix what has one correct fix, after asking
     #[arg(long, conflicts_with = "installed")]
     pub fix: bool,
 
-    /// With --fix: write without asking
+    /// Write the changes of --fix without asking
     #[arg(long, requires = "fix")]
     pub yes: bool,
 
-    /// From which verdict on the exit code is 1
+    /// Exit 1 on at-risk, unsafe or never
     #[arg(long, value_parser = verdict(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
     pub fail_on: FailOn,
 
-    /// Show a finding, but ignore it in the verdict: CODE, or CODE=KEY of the values
+    /// Ignore these findings in the verdict
     #[arg(long, value_name = "CODE[=KEY]", value_parser = accepted, value_delimiter = ',', help_heading = "Verdict")]
     pub accept: Vec<Accepted>,
 

@@ -27,7 +27,7 @@ pub struct ValuesArgs {
 pub enum ValuesCommand {
     /// Find mistakes in values files, by line and column
     Lint(Box<lint::LintArgs>),
-    /// Write the values that make an install as available as the cluster allows
+    /// Write highly available values for this cluster
     Generate(Box<generate::GenerateArgs>),
 }
 

@@ -53,7 +53,7 @@ impl<'p, 'a> Budgets<'p, 'a> {
                     }
                 }
                 Err(missing) => {
-                    let what = format!("which disruption budgets namespace {namespace} has");
+                    let what = format!("which PDBs namespace {namespace} has");
                     let gap = Gap::unread(what, &missing).of(Class::Budgets);
                     // Plain deletes go past budgets, which is a finding of its own.
                     let decisive = self.evicted.flags.disable_eviction;
@@ -124,7 +124,7 @@ impl<'p, 'a> Budgets<'p, 'a> {
         }
         if let Some(missing) = &entry.fixed {
             let meta = &budget.metadata;
-            let what = format!("how many pods budget {}/{} wants", meta.namespace, meta.name);
+            let what = format!("how many pods PDB {}/{} requires", meta.namespace, meta.name);
             self.gaps.insert(Gap::unread(what, missing).of(Class::Budgets));
         }
         self.budgets.add(entry);

@@ -28,6 +28,7 @@ use crate::kubernetes::disruption::{self, Counted, Status};
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::eviction::Allowance;
 use crate::kubernetes::host_ports::BoundPort;
+use crate::kubernetes::readiness::NeverReady;
 use crate::kubernetes::running::Obstacle;
 use crate::kubernetes::scheduling::Incoming;
 use crate::kubernetes::scheduling::load::Load;
@@ -77,7 +78,7 @@ pub struct Controller<'a> {
     /// Whether a replacement becomes Ready once it runs: one of the template's pods is Ready now.
     pub becomes_ready: bool,
     /// Why a replacement does not become Ready, though others are.
-    pub never_ready: Option<String>,
+    pub never_ready: Option<NeverReady>,
     /// Whether its next pod is made by a template that no pod has run.
     pub untried: bool,
     /// Host ports that a replacement binds.

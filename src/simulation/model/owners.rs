@@ -18,6 +18,7 @@ use crate::operators;
 
 use super::super::before::Member;
 use super::super::ids::{CandidateId, ControllerId, WaitingId, WorkloadId};
+use super::owners::readiness::NeverReady;
 use super::pod_templates::PodTemplates;
 use super::{Candidate, Controller, Evicted, Gaps, List, Start, Waiting, Workload};
 
@@ -302,11 +303,12 @@ impl<'p, 'a> Owners<'p, 'a> {
                 controller.pinned = pod.node().filter(|_| !candidate.victim);
             }
             Owner::Gone(reference) => {
-                controller.why_none = Some(format!("{} {} is gone", reference.kind, reference.name))
+                controller.why_none =
+                    Some(format!("{} {} no longer exists", reference.kind, reference.name))
             }
             Owner::Unknown(reference, missing) => {
                 controller.leave_open(format!(
-                    "whether {} {} makes it again: {missing}",
+                    "whether {} {} recreates it: {missing}",
                     reference.kind, reference.name
                 ));
             }
@@ -318,7 +320,7 @@ impl<'p, 'a> Owners<'p, 'a> {
                     }
                     Recreation::SameNode => {
                         controller.why_none =
-                            Some("the worker makes it again on this node".to_owned())
+                            Some("the worker recreates it on this node".to_owned())
                     }
                     Recreation::NotKnown => {
                         controller.leave_open(format!(
@@ -347,12 +349,14 @@ impl<'p, 'a> Owners<'p, 'a> {
 
     /// Why the next pod of a StatefulSet does not become Ready while its rollout is stalled: no pod
     /// is that was made by its template.
-    fn failing_rollout(&self, owner: &Owner<'_>, pod: &Pod) -> Option<String> {
+    fn failing_rollout(&self, owner: &Owner<'_>, pod: &Pod) -> Option<NeverReady> {
         let made_so = self.made_like_next(owner, pod)?;
         let started = made_so.iter().filter(|pod| pod.node().is_some() && !pod.starting());
         let unready = started.clone().find(|pod| !pod.ready())?;
-        (!started.clone().any(|pod| pod.ready())).then(|| {
-            format!("it is made by the template of {}, which is not Ready", unready.metadata.name)
+        (!started.clone().any(|pod| pod.ready())).then(|| NeverReady {
+            reason: format!("it has the template of {}, which is not Ready", unready.metadata.name),
+            broken: format!("the rollout of {}", owner_name(owner)),
+            namespace: pod.metadata.namespace.to_string(),
         })
     }
 

@@ -282,7 +282,7 @@ impl<'p, 'a> Admission<'p, 'a> {
         let quotas = match quota::quotas(self.evicted.snapshot, namespace) {
             Ok(quotas) => quotas,
             Err(missing) => {
-                let what = format!("whether a quota of namespace {namespace} refuses replacements");
+                let what = format!("whether a quota of namespace {namespace} rejects replacements");
                 return (Charge::none(), vec![Obstacle::Unread { what, missing }]);
             }
         };
@@ -313,7 +313,7 @@ impl<'p, 'a> Admission<'p, 'a> {
                 None => obstacles.push(quota::unknown(
                     namespace,
                     name,
-                    "whether its scopes hold cannot be told",
+                    "whether its scopes hold is unknown",
                 )),
             }
             obstacles.extend(read.unstated(template.spec).map(Obstacle::Refused));

@@ -320,10 +320,7 @@ impl<'a> Play<'_, 'a, '_> {
             if let Decision::Unknown(undecided) = decision {
                 let gap = Gap {
                     missing: undecided.missing.clone(),
-                    ..Gap::undecided(
-                        format!("where the replacement of {key} lands"),
-                        &undecided.why,
-                    )
+                    ..Gap::undecided(format!("where the replacement of {key} fits"), &undecided.why)
                 };
                 self.plays.gaps.borrow_mut().insert(gap.of(Class::Nodes));
                 unknown = true;
@@ -385,7 +382,7 @@ impl<'a> Play<'_, 'a, '_> {
             format!("pod {namespace}/{name}, which waits for a node already, may take its place");
         let gap = Gap {
             pod: Some((namespace.to_owned(), name.to_owned())),
-            ..Gap::undecided(format!("where the replacement of {key} lands"), why)
+            ..Gap::undecided(format!("where the replacement of {key} fits"), why)
         };
         self.plays.gaps.borrow_mut().insert(gap.of(Class::Nodes));
         true

@@ -71,7 +71,8 @@ fn head(site: &Site) -> Vec<String> {
     if !site.reads(BUDGET) {
         let (minor, patch) = site.home.version.unwrap_or_default();
         said.push(format!(
-            "The installed chart 0.{minor}.{patch} has no budgets and no spreads: upgrade it, and ask again."
+            "The installed chart 0.{minor}.{patch} has no PDBs and no spreads: upgrade it, and \
+                ask again."
         ));
     }
     said
@@ -149,12 +150,12 @@ fn nfs(site: &Site) -> Vec<Line> {
     let rolls = site.nodes >= ENOUGH;
     let why = match (several, rolls) {
         (true, true) => {
-            "A standby. Both bind the same port, so they need a node each, and an upgrade a third \
-                one."
+            "A second replica. Both bind the same port, so they need a node each, and an \
+                upgrade a third one."
         }
         (true, false) => {
-            "A standby. Both bind the same port, so they need a node each, and an upgrade has to \
-                stop them first."
+            "A second replica. Both bind the same port, so they need a node each, and an \
+                upgrade has to stop them first."
         }
         (false, _) if site.nodes < 2 => {
             "One: a second would need a node of its own, as they bind a port of it."

@@ -109,7 +109,7 @@ fn driver(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
                 fault.renders("no affinity").so("replicas may share a node, and be lost with it");
             return Some(
                 fault
-                    .fix("put a nodeAffinity that every node meets beside it: then both render")
+                    .fix("put a nodeAffinity that every node meets next to it: then both render")
                     .set(right),
             );
         }
@@ -119,7 +119,7 @@ fn driver(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
             Code::ValuesIgnoredKey,
             on_control_plane.at,
             below,
-            "runOnControlPlane has no effect beside an affinity",
+            "runOnControlPlane has no effect next to an affinity",
         );
         let fault =
             fault.renders("the affinity alone").so("the pods may run on any node that it allows");
@@ -139,5 +139,5 @@ fn driver(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
         "nothing keeps the S3 CSI controller's replicas on different nodes",
     );
     let fault = fault.renders("no affinity").so("one drain may take all of them");
-    Some(fault.fix("add an anti-affinity, beside a nodeAffinity that every node meets").set(right))
+    Some(fault.fix("add an anti-affinity, next to a nodeAffinity that every node meets").set(right))
 }

@@ -36,9 +36,9 @@ fn none(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
         return None;
     }
     let (path, entry) = chart.latest(&[keys.switch, info.replicas_key])?;
-    let message = format!("no disruption budget guards the {replicas} replicas of {}", info.title);
+    let message = format!("no PDB guards the {replicas} replicas of {}", info.title);
     let fault = Fault::at(Code::PdbMissing, entry.at, path, message);
-    let fault = fault.renders("no budget").so("a drain may take every replica at once");
+    let fault = fault.renders("no PDB").so("a drain may take every replica together");
     let right = budget_setting(id, u32::try_from(replicas - 1).ok()?);
     let fault = fault.fix("allow one eviction at a time").set(right);
     // As `verify` has it.
@@ -91,7 +91,7 @@ fn fault(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let min = chart.get(keys.min);
     let max = chart.get(keys.max).filter(|entry| nfd && entry.value.data != Data::Null);
     let replicas = chart.replicas(id);
-    let blocks = "every drain of a node with one of them hangs, until the budget is changed";
+    let blocks = "every drain of a node with one of them hangs, until the PDB is changed";
     let wanted = match (min.map(|entry| &entry.value), max) {
         (Some(Node { data: Data::Null, .. }), Some(max)) => {
             let left = amount(&max.value, replicas)?;
@@ -105,11 +105,11 @@ fn fault(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
                 Code::ValuesBudgetBlocks,
                 min?.at,
                 keys.min,
-                format!("without minAvailable {title}'s budget never allows an eviction"),
+                format!("without minAvailable {title}'s PDB never allows an eviction"),
             );
             let right = u32::try_from(replicas - 1).unwrap_or_default().max(1);
             let fault =
-                fault.renders("a budget with neither minAvailable nor maxUnavailable").so(blocks);
+                fault.renders("a PDB with neither minAvailable nor maxUnavailable").so(blocks);
             return Some(
                 fault
                     .fix("give a number below the replicas")
@@ -121,12 +121,12 @@ fn fault(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
                 Code::ValuesRefused,
                 max.at,
                 keys.max,
-                "a budget takes minAvailable or maxUnavailable, and the chart sets minAvailable",
+                "a PDB takes minAvailable or maxUnavailable, and the chart sets minAvailable",
             );
             let fault = fault
                 .renders("both")
-                .so("the API server refuses the budget, and the install or upgrade fails");
-            return Some(fault.fix("write `minAvailable: null` beside it"));
+                .so("the API server rejects the PDB, and the install or upgrade fails");
+            return Some(fault.fix("write `minAvailable: null` next to it"));
         }
         (Some(value), None) => match amount(value, replicas) {
             Some(_) if nfd && value.text().is_some_and(|text| !text.ends_with('%')) => {
@@ -153,10 +153,10 @@ fn fault(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let fault = fault.renders(format!("minAvailable {wanted} for {replicas}")).so(blocks);
     Some(if replicas == 1 {
         let off = Setting::new(keys.switch, false);
-        fault.fix("switch the budget off, or run more replicas").set(Some(off))
+        fault.fix("switch the PDB off, or run more replicas").set(Some(off))
     } else {
         let right = Setting::new(keys.min, u32::try_from(replicas - 1).unwrap_or_default());
-        fault.fix("let one go at a time").set(Some(right))
+        fault.fix("allow one eviction at a time").set(Some(right))
     })
 }
 
@@ -188,7 +188,7 @@ fn quoted(entry: &crate::values::reader::Entry, path: &str) -> Fault {
     );
     let fault = fault
         .renders(format!("minAvailable: \"{text}\""))
-        .so("the API server refuses the budget, and the install or upgrade fails");
+        .so("the API server rejects the PDB, and the install or upgrade fails");
     fault
         .fix(format!("write `{}: {text}`", entry.key))
         .edit(Some(Edit { at: entry.value.at, text: text.to_owned() }))
@@ -202,6 +202,6 @@ fn refused(entry: &crate::values::reader::Entry, path: &str) -> Fault {
         format!("`{}` takes a whole number or a percentage such as 50%", entry.key),
     );
     fault
-        .so("the API server refuses the budget, and the install or upgrade fails")
+        .so("the API server rejects the PDB, and the install or upgrade fails")
         .fix("write the number of replicas that have to stay")
 }

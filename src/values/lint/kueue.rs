@@ -128,6 +128,6 @@ fn not_elected(chart: &Chart<'_>, id: ComponentId, at: Spot, path: &str) -> Opti
     );
     let fault = fault
         .renders("as written")
-        .so("all replicas reconcile at once, and undo each other's work");
+        .so("all replicas reconcile together, and undo each other's work");
     Some(fault.fix("remove it: it elects by default"))
 }

@@ -31,7 +31,7 @@ fn negative(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let entry = chart.get(path).filter(|_| chart.replicas(id) < 0)?;
     let fault =
         Fault::at(Code::ValuesRefused, entry.at, path, "there cannot be fewer than 0 replicas");
-    let fault = fault.so("the API server refuses the Deployment, and the install or upgrade fails");
+    let fault = fault.so("the API server rejects the Deployment, and the install or upgrade fails");
     Some(fault.fix("write 1 or more"))
 }
 
@@ -94,10 +94,10 @@ fn too_many(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
         Code::ValuesTooManyReplicas,
         entry.at,
         path,
-        format!("{wanted} replicas, each on a node of its own, and {nodes} nodes that take them"),
+        format!("{wanted} replicas cannot each have a node of their own: {nodes} can run them"),
     );
     let fault = fault.renders("as written").so(format!(
-        "Pending permanently: {} of {}'s pods",
+        "{} of {}'s pods must share a node, or stay Pending where a rule forbids that",
         wanted - nodes,
         info.title
     ));
@@ -153,7 +153,7 @@ fn recreate(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
             .so("no volume is provisioned during an upgrade")
             .fix("leave it: old and new need the same port of a node"),
         _ => fault
-            .so("nobody stands by during an upgrade, though there are replicas for it")
+            .so("no other replica takes over during an upgrade, though there are replicas for it")
             .fix("roll them")
             .set(Some(Setting::new(key, "RollingUpdate"))),
     })
@@ -170,7 +170,7 @@ fn shared_port(chart: &Chart<'_>) -> Option<Fault> {
         Code::ValuesSpreadRequired,
         entry.at,
         path,
-        "two NFS CSI controllers may land on one node, and bind the same port of it",
+        "two NFS CSI controllers may be scheduled on one node, and bind the same port of it",
     );
     let fault = fault
         .renders("pods on the host's network without a hard constraint")

@@ -161,7 +161,7 @@ impl Shape<'_> {
                     "the chart reads `{right}`, which is here too, and not `{}`",
                     entry.key
                 ),
-                consequence: "what reads manifests strictly refuses the field".to_owned(),
+                consequence: "what reads manifests strictly rejects the field".to_owned(),
                 renders: "a field that the API server does not know".to_owned(),
                 ..fault.fix(format!("remove `{}`", entry.key))
             }
@@ -176,7 +176,7 @@ impl Shape<'_> {
         } else if place == here && self.over_one(place) {
             Fault {
                 message: format!("the chart does not read `{}` here, but `{right}`", entry.key),
-                consequence: "a budget over one replica would stop every drain".to_owned(),
+                consequence: "a PDB over one replica would stop every drain".to_owned(),
                 ..fault
                     .fix(format!("run two replicas or more and write `{right}`, or remove it"))
                     .edit(self.rename(here, entry, right))
@@ -303,7 +303,7 @@ impl Shape<'_> {
             );
             let fault = fault
                 .renders(format!("`{text}` without quotes"))
-                .so("the API server refuses the object, and the install or upgrade fails");
+                .so("the API server rejects the object, and the install or upgrade fails");
             let edit =
                 (written == text).then(|| Edit { at: entry.value.at, text: format!("\"{text}\"") });
             self.found.push(if entry.key.starts_with("node-role.kubernetes.io/") {
@@ -531,8 +531,8 @@ const MAX_UNAVAILABLE: &str = "podDisruptionBudget.maxUnavailable";
 /// What renders in place of what was meant.
 fn default(path: &str, meant: &str) -> &'static str {
     match meant {
-        _ if meant.ends_with(MAX_UNAVAILABLE) => "the budget by its minAvailable",
-        _ if meant.contains("podDisruptionBudget") => "no budget for it",
+        _ if meant.ends_with(MAX_UNAVAILABLE) => "the PDB by its minAvailable",
+        _ if meant.contains("podDisruptionBudget") => "no PDB for it",
         _ if meant.ends_with("replicas") || meant.ends_with("replicaCount") => "one replica",
         _ if meant.contains("ffinity") || meant.contains("topologySpread") => "no such constraint",
         _ if path.contains("olerations") => "the default tolerations",
@@ -544,14 +544,14 @@ fn default(path: &str, meant: &str) -> &'static str {
 fn missing(meant: &str) -> &'static str {
     match meant {
         _ if meant.ends_with(MAX_UNAVAILABLE) => {
-            "a drain may take as many replicas at once as minAvailable leaves"
+            "a drain may take as many replicas together as minAvailable leaves"
         }
         _ if meant.contains("podDisruptionBudget") && meant.starts_with("kueue") => {
-            "a drain may take every replica at once, and then no pod can be created"
+            "a drain may take every replica together, and then no pod can be created"
         }
-        _ if meant.contains("podDisruptionBudget") => "a drain may take every replica at once",
+        _ if meant.contains("podDisruptionBudget") => "a drain may take every replica together",
         _ if meant.ends_with("replicas") || meant.ends_with("replicaCount") => {
-            "nobody stands by when its node is lost"
+            "no other replica takes over when its node is lost"
         }
         _ if meant.contains("ffinity") || meant.contains("topologySpread") => {
             "replicas may share a node, and be lost with it"

@@ -63,7 +63,7 @@ fn refusal(item: &Node, (key, mode): (&str, &str), repeated: bool) -> Option<Str
 
 fn refused(item: &Node, path: &str, why: &str) -> Fault {
     Fault::at(Code::ValuesRefused, item.at, path, why)
-        .so("the API server refuses the Deployment, and the install or upgrade fails")
+        .so("the API server rejects the Deployment, and the install or upgrade fails")
         .fix("complete the constraint, or remove it")
 }
 
@@ -102,11 +102,11 @@ fn selector_fault(chart: &Chart<'_>, id: ComponentId, path: &str, item: &Node) -
         let written = chart.values.sources[entry.at.file].slice(entry.value.at);
         return Some(if id == ComponentId::Worker {
             Fault {
-                message: "the worker's own labelSelector is added beside an empty one".to_owned(),
+                message: "the worker's own labelSelector is added next to an empty one".to_owned(),
                 ..fault
                     .info()
                     .renders("the key twice, of which helm keeps the right one")
-                    .so("post-renderers and strict readers refuse the manifest")
+                    .so("post-renderers and strict readers reject the manifest")
                     .fix("remove the line")
             }
         } else {

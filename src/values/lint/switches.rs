@@ -96,7 +96,7 @@ fn fault(chart: &Chart<'_>, switch: &Switch) -> Option<Fault> {
         (true, _) => fault.info().so("this cluster does not have it").fix("leave it so"),
         (_, true) => fault
             .so(format!("the next upgrade deletes {}", switch.loss))
-            .fix("indent it below podDisruptionBudget, if it is the budget that is to be off"),
+            .fix("indent it below podDisruptionBudget, if it is the PDB that is to be off"),
         _ => fault.so(format!("the next upgrade deletes {}", switch.loss)).fix(format!(
             "remove the line, or accept it with --accept values-removes-component={}",
             chart.values.release.home.key(switch.key)

@@ -1,0 +1,260 @@
+//! What a person reads of an answer, held against its document.
+
+use std::collections::BTreeSet;
+
+use libtest_mimic::Failed;
+use serde_json::Value;
+
+use crate::style::avoided;
+
+/// Lines of one screen.
+const SCREEN: usize = 40;
+/// Words of a sentence in the first lines, and of a `why`.
+const WORDS: usize = 25;
+
+/// What is wrong with the words of the answer that has this document.
+pub fn problems(
+    arguments: &[String],
+    objects: &[Value],
+    document: &Value,
+) -> Result<Vec<String>, Failed> {
+    let page = String::from_utf8(crate::run(arguments, objects, "table")?.stdout)?;
+    let head = page.split("\n\n").next().unwrap_or_default();
+    let head = Vec::from_iter(head.split_whitespace()).join(" ");
+    let mut problems =
+        [style(document, &page, objects), repeated(&page), empty_columns(&page)].concat();
+    let claims = match text(&document["kind"]) {
+        "DrainPreflight" => drain(document, &head, &page),
+        "DrainPreflights" => each(document),
+        "DrainPlan" => plan(document),
+        "Verification" => verification(document, &page),
+        "LeaseStatus" => {
+            vec![("every lease", !head.contains("Every") || !list(&document["leases"]).is_empty())]
+        }
+        _ => Vec::new(),
+    };
+    problems.extend(
+        claims
+            .iter()
+            .filter(|(_, holds)| !holds)
+            .map(|(claim, _)| format!("false: {claim}: {head}")),
+    );
+    Ok(problems)
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+fn list(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+fn number(value: &Value) -> usize {
+    value.as_u64().and_then(|number| number.try_into().ok()).unwrap_or(0)
+}
+
+fn style(document: &Value, page: &str, objects: &[Value]) -> Vec<String> {
+    let findings = list(&document["findings"]);
+    let fields = findings.iter().flat_map(|found| {
+        [&found["message"], &found["consequence"], &found["remedy"]["text"]]
+            .into_iter()
+            .chain(list(&found["evidence"]))
+    });
+    let words = fields.map(text).chain([page]).flat_map(avoided);
+    let is_name = |word: &&str| objects.iter().any(|object| object["metadata"]["name"] == *word);
+    let mut problems =
+        Vec::from_iter(words.filter(|word| !is_name(word)).map(|word| format!("word: {word}")));
+    let long = |sentence: &&str| sentence.split(' ').count() > WORDS;
+    let whys = findings.iter().map(|found| text(&found["consequence"]));
+    problems.extend(whys.filter(long).map(|why| format!("long why: {why}")));
+    let first = ["text", "todo"].map(|line| text(&document["headline"][line]));
+    let hard = |sentence: &&str| long(sentence) || sentence.contains("; ");
+    let sentences = first.iter().flat_map(|line| line.split(". "));
+    problems.extend(sentences.filter(hard).map(|sentence| format!("hard sentence: {sentence}")));
+    problems
+}
+
+/// Commands and fixes that are printed twice.
+fn repeated(page: &str) -> Vec<String> {
+    let page = page.replace(" \\\n", " ");
+    let lines =
+        Vec::from_iter(page.lines().map(|line| Vec::from_iter(line.split_whitespace()).join(" ")));
+    let (mut seen, mut problems) = (BTreeSet::new(), Vec::new());
+    for (place, line) in lines.iter().enumerate() {
+        // The commands for another node are complete in themselves.
+        if line.starts_with("To drain ") || line.starts_with("With these commands for ") {
+            seen.clear();
+        }
+        let fix = match line.strip_prefix("fix: ") {
+            Some(_) => lines[place..].iter().take(3).cloned().collect(),
+            None if line.starts_with("kubectl ") && !line.ends_with('.') => line.clone(),
+            None => continue,
+        };
+        // Before the drain and after it the same number of pods is waited for.
+        if !seen.insert(fix) && !line.starts_with("kubectl wait ") {
+            problems.push(format!("twice: {line}"));
+        }
+    }
+    problems
+}
+
+fn empty_columns(page: &str) -> Vec<String> {
+    let cells = |line| {
+        Vec::from_iter(str::split(line, "   ").map(str::trim).filter(|cell| !cell.is_empty()))
+    };
+    let mut problems = Vec::new();
+    for paragraph in page.split("\n\n") {
+        let mut lines = paragraph.lines();
+        let Some(headers) = lines.next().filter(|line| *line == line.to_uppercase()).map(cells)
+        else {
+            continue;
+        };
+        let rows = Vec::from_iter(lines.map(cells).filter(|row| row.len() > 1));
+        let empty = |column: &usize| {
+            rows.iter().all(|row| matches!(row.get(*column), Some(&("<none>" | "-"))))
+        };
+        problems.extend(
+            (1..headers.len())
+                .filter(empty)
+                .map(|column| format!("no values: {}", headers[column])),
+        );
+    }
+    problems
+}
+
+/// What is said, and whether the document bears it out.
+type Claims = Vec<(&'static str, bool)>;
+
+/// The number that stands before one of these phrases.
+fn stated(text: &str, phrases: &[&str]) -> Option<usize> {
+    phrases.iter().find_map(|phrase| {
+        text.split_once(&format!(" {phrase}"))?.0.rsplit(' ').next()?.parse().ok()
+    })
+}
+
+fn drain(document: &Value, head: &str, page: &str) -> Claims {
+    let first = text(&document["headline"]["text"]);
+    let (losses, way) = (list(&document["losses"]), &document["ways"][0]);
+    let evictions = list(&document["evictions"]);
+    let evicted = evictions.iter().filter(|row| row["action"] == "evict").count();
+    let down = |loss: &Value| loss["lowest"] == 0 || loss["after"]["least"] == 0;
+    let verb =
+        match (text(&document["drain"]["outcome"]), document["drain"]["certainty"] == "certain") {
+            _ if document.get("provided").is_some() => ", provided that",
+            ("unknown", _) => "Cannot tell",
+            (_, false) => " may ",
+            (outcome, true) => outcome,
+        };
+    let of_one_drain = list(&document["nodes"]).len() == 1 && document["verdict"] != "unknown";
+    let is_said = |loss: &Value, what: &str| {
+        of_one_drain && first.contains(&format!("but {} {what}", text(&loss["name"])))
+    };
+    let replicas =
+        |loss: &Value| format!("runs {} of {} replicas", loss["after"]["most"], loss["before"]);
+    let mut fractions = head.split(' ').filter_map(|word| word.split_once('/'));
+    vec![
+        ("fits on one screen", page.lines().count() <= SCREEN),
+        ("how the drain ends", first.contains(verb)),
+        (
+            "pods evicted",
+            !of_one_drain
+                || stated(first, &["pod is evicted", "pods are evicted"])
+                    .is_none_or(|pods| pods == evicted),
+        ),
+        (
+            "pods Pending",
+            stated(page, &["pods stay Pending", "pods may stay Pending", "pod stays Pending"])
+                .is_none_or(|pods| pods == number(&document["after"]["pendingPods"]["most"])),
+        ),
+        ("no workload goes down", !first.contains("No workload loses") || !losses.iter().any(down)),
+        (
+            "no Ready pod",
+            losses.iter().all(|loss| !is_said(loss, "has no Ready pod") || down(loss)),
+        ),
+        (
+            "fewer replicas",
+            !losses.iter().any(|loss| is_said(loss, "runs "))
+                || losses.iter().any(|loss| is_said(loss, &replicas(loss))),
+        ),
+        (
+            "until the uncordon",
+            losses.iter().all(|loss| {
+                !is_said(loss, "has no Ready pod until you uncordon")
+                    || loss["after"]["least"] == 0 && loss["afterUncordon"]["most"] != 0
+            }),
+        ),
+        (
+            "nothing goes down",
+            !head.contains("nothing goes down") || list(&way["downtime"]).is_empty(),
+        ),
+        (
+            "a next node after a drain that finishes",
+            !head.contains("Next node") || document["drain"]["outcome"] == "finishes",
+        ),
+        (
+            "a replacement to wait for",
+            !head.contains("when the replacement")
+                || evictions.iter().any(|row| row["replacement"]["outcome"] == "lands"),
+        ),
+        (
+            "no more Ready than desired",
+            fractions.all(|(ready, all)| ready.parse::<u32>().ok() <= all.parse().ok()),
+        ),
+    ]
+}
+
+fn each(document: &Value) -> Claims {
+    let rows = list(&document["nodes"]);
+    let of_all = format!(" of {} drain{}", rows.len(), if rows.len() == 1 { "" } else { "s" });
+    let first = text(&document["headline"]["text"]).replace(&of_all, "");
+    let counts = |phrases: &[&str], is: &dyn Fn(&Value) -> bool| {
+        stated(&first, phrases).unwrap_or(0) == rows.iter().filter(|row| is(row)).count()
+    };
+    let ends = |row: &Value, outcome: &str, certainty: &str| {
+        row["outcome"] == outcome && row["certainty"] == certainty
+    };
+    let pending =
+        |row: &Value, bound: &str| row["verdict"] != "unknown" && row["pendingPods"][bound] != 0;
+    vec![
+        ("drains that hang", counts(&["hang"], &|row| ends(row, "hangs", "certain"))),
+        (
+            "drains that may hang",
+            counts(&["may hang"], &|row| {
+                ends(row, "hangs", "possible") || ends(row, "finishes", "possible")
+            }),
+        ),
+        ("drains that finish", counts(&["finish"], &|row| ends(row, "finishes", "certain"))),
+        ("Pending", counts(&["leave"], &|row| pending(row, "least"))),
+        (
+            "perhaps Pending",
+            counts(&["may leave"], &|row| pending(row, "most") && !pending(row, "least")),
+        ),
+    ]
+}
+
+fn plan(document: &Value) -> Claims {
+    let (first, steps) = (text(&document["headline"]["text"]), list(&document["steps"]));
+    let total = |what| stated(first, &[what]).unwrap_or(0);
+    vec![
+        ("steps", total("step") == steps.len()),
+        (
+            "evictions",
+            total("eviction") == steps.iter().map(|step| number(&step["evictions"])).sum::<usize>(),
+        ),
+        (
+            "leader changes",
+            total("leader change") == steps.iter().flat_map(|step| list(&step["leaders"])).count(),
+        ),
+    ]
+}
+
+fn verification(document: &Value, page: &str) -> Claims {
+    let passed = list(&document["checks"])
+        .iter()
+        .filter(|check| check["state"] == "ok" && check["code"].is_null());
+    let rows = page.lines().filter(|line| line.starts_with("[ok]"));
+    let shown: usize =
+        rows.map(|row| stated(row, &["check passed", "checks passed"]).unwrap_or(1)).sum();
+    vec![("[ok] only where no finding speaks against it", shown == passed.count())]
+}

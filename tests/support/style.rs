@@ -1,0 +1,15 @@
+//! The words that answers, help and docs do not use, because Kubernetes has others for them.
+
+const AVOIDED: &str = "disruption budget,disruption budgets,lets one go,is away,are away,is gone,\
+    are gone,lands,land,no room,made again,comes back,come back,unserved,nobody,somebody,\
+    server refuses,webhook refuses,scheduler refuses,wanted,hard spread,leads by,standby,standbys,\
+    the right to,gpustack install,your values,foretold,told,supposed,played,hedged,mend,mended,\
+    for ever,for good,for a while,for seconds,at once,beside,meanwhile,stands still";
+
+/// Those of them in a text. Names and codes with a hyphen are one word.
+pub fn avoided(text: &str) -> Vec<&'static str> {
+    let words = text.split(|sign: char| !sign.is_alphanumeric() && !"-/`".contains(sign));
+    let words = Vec::from_iter(words.filter(|word| !word.is_empty())).join(" ").to_lowercase();
+    let words = format!(" {words} ");
+    AVOIDED.split(',').filter(|avoided| words.contains(&format!(" {avoided} "))).collect()
+}
