@@ -73,7 +73,11 @@ const BELOW: &str = "         ";
 const WIDTH: usize = 100;
 
 fn asked(command: &str, cluster: &str) -> Value {
-    let whole: &[&str] = if command == "drain-preflight" { &["n1"] } else { &["-A"] };
+    let whole: &[&str] = match command {
+        "drain-preflight" => &["n1"],
+        "gpu" | "stuck" => &[],
+        _ => &["-A"],
+    };
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .current_dir(env!("CARGO_MANIFEST_DIR"))
         .arg(command)

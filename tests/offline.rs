@@ -327,7 +327,14 @@ fn as_each(flags: &[String], objects: &[Value]) -> Result<(), Failed> {
                     "leader-without-standby",
                 ];
                 let first = |finding: &Value| !follows.iter().any(|code| finding["code"] == *code);
-                let rank = |finding: &Value| (certain(finding), first(finding));
+                let rank = |finding: &Value| {
+                    (
+                        certain(finding),
+                        first(finding),
+                        !stays_up(&alone, finding),
+                        finding["code"] == "unmanaged-pod",
+                    )
+                };
                 if worst.is_none_or(|worst| {
                     worst["severity"] == finding["severity"] && rank(worst) < rank(finding)
                 }) {
@@ -548,3 +555,13 @@ fn withheld_from(view: &str, file: &Path) -> Result<(), Failed> {
 
 /// Kinds without which the verdict must stay: they only tell who leads.
 const HARMLESS: &[Kind] = &[Kind::Lease];
+
+/// Whether a finding only costs replicas of a workload that keeps a Ready pod.
+fn stays_up(document: &Value, finding: &Value) -> bool {
+    let mut losses = document["losses"].as_array().into_iter().flatten();
+    let its = |loss: &Value| {
+        ["kind", "namespace", "name"].iter().all(|field| loss[field] == finding["object"][field])
+    };
+    ["replacement-pending", "gpu-capacity-short"].iter().any(|code| finding["code"] == *code)
+        && losses.any(|loss| its(loss) && loss["lowest"] != 0)
+}

@@ -286,7 +286,7 @@ fn to_capture<'a>(
         format!("the files do not show {}", some_of(&what, 3)),
     )
     .shown_by(absent.iter().map(|entry| format!("{}: {}", entry.what, entry.why)).collect())
-    .so("they could change the verdict");
+    .so("what is missing could change the verdict");
     let resources: Vec<String> = kinds.map(|kind| kind.resource()).collect();
     item.remedy.text = "capture the missing objects, then check again:".to_owned();
     item.remedy.command = Some(kubectl.captured(&resources.join(",")));
@@ -304,7 +304,7 @@ fn unknown(told: &Told, about: &ObjectRef, kubectl: &Kubectl) -> Finding {
         format!("could not check {}", entry.what),
     )
     .shown_by(vec![entry.why.clone()])
-    .so("it could change the verdict");
+    .so("what was not checked could change the verdict");
     let told_by = gap.told_by.as_slice();
     item.remedy.text = match &entry.missing_right {
         Some(right) => format!(

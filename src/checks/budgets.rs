@@ -84,7 +84,7 @@ pub fn overlap(
     .fact(format!("each selects {}", listed(pods)))
     .so("the eviction API answers 500, whatever the PDBs allow, and kubectl drain fails")
     .fix(
-        Remedy::new(format!("keep PDB {} alone, or narrow the selectors:", names[0]))
+        Remedy::new(format!("narrow their selectors, or delete all but PDB {}:", names[0]))
             .command(kubectl.line(delete.chain(["-n", namespace]))),
     )
 }

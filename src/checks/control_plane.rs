@@ -311,8 +311,8 @@ fn taken(snapshot: &Snapshot, plane: &ControlPlane<'_>, nodes: &[String]) -> Vec
                             members first"
                     }
                     _ => {
-                        "bring the missing member back first, and reboot one control-plane node \
-                            at a time"
+                        "reboot one control-plane node at a time, and only while all other \
+                            etcd members are up"
                     }
                 },
             );

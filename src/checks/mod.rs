@@ -40,6 +40,7 @@ pub fn finding(
         consequence: String::new(),
         remedy: Remedy::default(),
         otherwise: Vec::new(),
+        stays_up: false,
         accepted: false,
         location: None,
         values_key: None,

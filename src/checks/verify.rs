@@ -58,7 +58,7 @@ const CHECKS: &[(&str, &[Code])] = &[
     ),
     ("several pods serve its webhooks", &[Code::WebhookSingleEndpoint]),
     (
-        "rollout can finish",
+        "rolls out without downtime",
         &[Code::StrategyRecreate, Code::SurgePortCollision, Code::RolloutStalls],
     ),
     ("tolerates its nodes' taints", &[Code::ToleratesEverything, Code::TaintNotTolerated]),
@@ -265,12 +265,9 @@ fn spread(placement: &Placement, known: bool) -> String {
             "Each workload with a Ready replica keeps one when any one node fails".to_owned()
         }
         0 => "Every workload keeps a Ready replica when any one node fails".to_owned(),
-        1 if single => format!("{} has one replica, which fails with its node", names[0]),
+        1 if single => format!("{} has only one replica", names[0]),
         1 => format!("{} fails with one node: all its Ready replicas run there", names[0]),
-        some if single => format!(
-            "{some} of {all} have one replica, which fails with its node: {}",
-            listed(&names)
-        ),
+        some if single => format!("{some} of {all} have only one replica: {}", listed(&names)),
         some => {
             format!("{some} of {all} have all their Ready replicas on one node: {}", listed(&names))
         }
@@ -286,13 +283,14 @@ fn check(
     findings: &[Finding],
     known: bool,
 ) -> Option<Check> {
+    let several = workload.desired.map_or(workload.pods.len() > 1, |desired| desired != 1);
     let applies = match codes[0] {
         // One replica has no other that could take over, and needs no budget.
         Code::LeaderElectionDisabled => {
             workload.desired != Some(1) && (!workload.elections.is_empty() || workload.id.is_some())
         }
         Code::PdbMissing => {
-            workload.desired != Some(1) || facts.budgets().over(workload).next().is_some()
+            several && workload.desired.is_some() || facts.budgets().over(workload).next().is_some()
         }
         // How many replicas others need is not known; nobody says that one is enough.
         Code::BelowHaReplicas => {
@@ -300,7 +298,7 @@ fn check(
         }
         Code::WebhookSingleEndpoint => !workload.answers.is_empty(),
         // A single one shares its node with none.
-        Code::ReplicasShareNode => workload.desired != Some(1),
+        Code::ReplicasShareNode => several,
         _ => true,
     };
     let against = findings.iter().filter(|finding| about(facts, workload, finding));

@@ -67,8 +67,8 @@ codes! {
         it cannot keep running.";
     ReplacementPreempts "replacement-preempts": "The replacement fits only if pods of a lower \
         priority are deleted.";
-    ReplicaNeverReady "replica-never-ready": "No pod of the workload is Ready, so its replacement \
-        is not expected to be.";
+    ReplicaNeverReady "replica-never-ready": "The replacement of an evicted pod is not \
+        expected to become Ready.";
     VolumePinned "volume-pinned": "A volume keeps the replacement off every other node.";
     VolumeDetachWait "volume-detach-wait": "A volume has to be detached from the drained node \
         before the replacement can start.";

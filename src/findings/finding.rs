@@ -228,6 +228,9 @@ pub struct Finding {
     /// What else may help, in the order in which it is tried; the last may be words alone.
     #[serde(skip)]
     pub otherwise: Vec<Remedy>,
+    /// Whether it only costs replicas of a workload that keeps a Ready pod.
+    #[serde(skip)]
+    pub stays_up: bool,
     /// Whether the caller accepted it: shown, but out of the verdict.
     pub accepted: bool,
     /// Place in a file that it is about.
@@ -282,8 +285,11 @@ impl Finding {
                     | Code::LeaderWithoutStandby
             )
         };
+        let harm = |finding: &Self| {
+            (!follows(finding), !finding.stays_up, finding.code == Code::UnmanagedPod)
+        };
         // Of equals the first, as it is shown first.
-        open.rev().max_by_key(|finding| (finding.severity, finding.certainty, !follows(finding)))
+        open.rev().max_by_key(|finding| (finding.severity, finding.certainty, harm(finding)))
     }
 }
 

@@ -35,6 +35,12 @@ impl Provided {
         })
     }
 
+    /// The conditions, and what goes wrong even if they hold.
+    pub fn clause(&self) -> String {
+        let even = self.why.as_ref().map(|why| format!(". Even then, {why}"));
+        format!("provided that {}{}", self.conditions(), even.unwrap_or_default())
+    }
+
     /// Several answers as one: the worst of them, where everything holds.
     pub fn all<'a>(each: impl Iterator<Item = &'a Self>) -> Option<Self> {
         each.cloned().reduce(|one, other| {

@@ -385,7 +385,7 @@ pub fn affected_requests(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Vec<Stri
         .map(|((_, place, operations), resources)| {
             let operations: Vec<String> =
                 operations.into_iter().map(|operation| operation.as_str().to_lowercase()).collect();
-            format!("{} {}{place}", operations.join(", "), some_of(&resources))
+            format!("{} {}{place}", operations.join(" or "), some_of(&resources))
         })
         .collect();
     if lines.len() > LINES {
@@ -820,10 +820,10 @@ mod tests {
         assert_eq!(
             affected_requests(&cluster, &hooks),
             [
-                "create, update pods in 2 namespaces (not in gpustack-system, kube-system)",
+                "create or update pods in 2 namespaces (not in gpustack-system, kube-system)",
                 "create pods that match kueue.x-k8s.io/queue-name",
-                "create, update workloads.kueue.x-k8s.io, workloads.kueue.x-k8s.io/status",
-                "create, update deployments.apps, statefulsets.apps in 2 namespaces (not in \
+                "create or update workloads.kueue.x-k8s.io, workloads.kueue.x-k8s.io/status",
+                "create or update deployments.apps, statefulsets.apps in 2 namespaces (not in \
                     gpustack-system, kube-system)",
             ]
         );
@@ -888,7 +888,7 @@ mod tests {
         let wide = hook("'*'", "*", "'*/*'", "");
         assert_eq!(
             affected_requests(&Snapshot::default(), &[&wide]),
-            ["create, update, delete, connect every resource with its subresources"]
+            ["create or update or delete or connect every resource with its subresources"]
         );
         let many = hook("DELETE", "g", "a, b, c, d, e, f", "");
         assert_eq!(

@@ -89,9 +89,7 @@ impl view::Rows for Budgets {
             doc.budgets.iter().filter(|budget| !budget.selects.is_empty()).collect();
         let open = guarding.iter().filter(|budget| budget.allowed_now > 0).count();
         match (doc.budgets.len(), guarding.len()) {
-            (0, _) => {
-                "There is no PDB, so a drain may evict all pods of a workload together".to_owned()
-            }
+            (0, _) => "No PDB found: none blocks a drain, and none protects a workload".to_owned(),
             (_, 0) => "No PDB selects a pod".to_owned(),
             (_, all) if open == all => "Every PDB allows an eviction now".to_owned(),
             (_, all) => format!(

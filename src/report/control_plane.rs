@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::findings::finding::{Finding, Verdict};
 
-use super::page::{Block, Page, Prose, Report};
+use super::page::{Block, Page, Prose};
 use super::style::Tint;
 use super::table::{Cell, Table};
 use super::view;

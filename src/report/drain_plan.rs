@@ -305,7 +305,7 @@ fn headline(doc: &DrainPlan) -> Headline {
     said[0].extend(totals.map(|totals| format!(", with {totals}")));
     let worst = Finding::deciding(&doc.findings).filter(|_| blocked.is_empty());
     said.extend(match &doc.header.provided {
-        Some(provided) => Some(format!("This holds provided that {}", provided.conditions())),
+        Some(provided) => Some(format!("This holds {}", provided.clause())),
         None => worst.map(|worst| format!("But {}", worst.message)),
     });
     let result = doc.blocked.first().and_then(|node| node.ways.first()).map(ways::result);
@@ -319,7 +319,8 @@ fn headline(doc: &DrainPlan) -> Headline {
             || "see what was not checked".to_owned(),
             |finding| finding.remedy.to_do(),
         ),
-        None => "follow the steps below. -o sh prints them as a script, -o markdown as a checklist"
+        None => "follow the steps below, and wait after each until the evicted pods are Ready. \
+            -o sh prints a script that does that"
             .to_owned(),
     };
     Headline {
@@ -366,7 +367,10 @@ fn notes(doc: &DrainPlan, step: &PlanStep, named: usize) -> Vec<String> {
         .then(|| format!("the API is down while {} restarts", step.nodes.join(" or ")));
     let before = (!cordoned.is_empty()).then(|| {
         let names = some_of(&cordoned, named);
-        format!("{names} was already cordoned: find out why, as its step ends with an uncordon")
+        format!(
+            "{names} was already cordoned: find out why. After its uncordon, wait for pods \
+            that were Pending"
+        )
     });
     let down = (!silent.is_empty())
         .then(|| format!("{} is not Ready: find out why first", some_of(&silent, named)));
@@ -374,7 +378,15 @@ fn notes(doc: &DrainPlan, step: &PlanStep, named: usize) -> Vec<String> {
         let models = some_of(&step.models, named);
         format!("then wait until GPUStack says that {models} is running again: Ready is too early")
     });
-    away.into_iter().chain(before).chain(down).chain(waits(step, named)).chain(loaded).collect()
+    let etcd =
+        step.asks_members.then(|| "first check that the other etcd members are up".to_owned());
+    away.into_iter()
+        .chain(etcd)
+        .chain(before)
+        .chain(down)
+        .chain(waits(step, named))
+        .chain(loaded)
+        .collect()
 }
 
 /// What has to be Ready before the next step.
@@ -382,7 +394,7 @@ fn waits(step: &PlanStep, named: usize) -> Option<String> {
     let workloads: Vec<String> = step
         .wait_for
         .iter()
-        .map(|back| format!("{} {}/{}", back.object.name, back.ready, back.ready))
+        .map(|back| format!("{} ({} Ready)", back.object.name, back.ready))
         .collect();
     (!workloads.is_empty()).then(|| format!("then wait for {}", some_of(&workloads, named)))
 }

@@ -185,9 +185,9 @@ fn summary(doc: &DrainPreflights) -> Vec<String> {
         |is: &dyn Fn(&NodePreflight) -> bool| doc.nodes.iter().filter(|row| is(row)).count();
     let mut parts = Vec::new();
     let mut say = |some: usize, one: &str, several: &str| {
-        let of =
-            if parts.is_empty() { format!(" of {}", counted(all, "drain")) } else { String::new() };
-        parts.extend((some > 0).then(|| format!("{some}{of} {}", agreeing(some, one, several))));
+        let of = if parts.is_empty() { counted(all, "drain") } else { all.to_string() };
+        parts
+            .extend((some > 0).then(|| format!("{some} of {of} {}", agreeing(some, one, several))));
     };
     for (one, several) in [
         ("hangs", "hang"),
@@ -309,7 +309,7 @@ fn nodes(doc: &DrainPreflights, wide: bool) -> Vec<Block> {
         causes.extend(new);
         table.push(cells, Vec::from_iter(new.map(|new| with_its_nodes(doc, new))));
     }
-    let alone = "Each row assumes that you drain only this node, and that all others are back.";
+    let alone = "Each row assumes that you drain only this node, in the cluster as it is now.";
     let alone = (doc.nodes.len() > 1 && doc.by.is_none()).then(|| Prose::text(alone).into());
     let codes = BTreeSet::from_iter(doc.findings.iter().map(|finding| finding.code.as_str()));
     let codes = (!wide && !codes.is_empty()).then(|| {

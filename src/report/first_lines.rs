@@ -1,7 +1,7 @@
 //! The first lines of a drain preflight: what happens, what to do, and what comes of that.
 
 use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Helps, Verdict};
+use crate::findings::finding::{Certainty, Finding, Helps, Severity, Verdict};
 use crate::findings::outcome::DrainOutcome;
 
 use super::accepted::{accepted, reminder};
@@ -18,7 +18,7 @@ pub fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
     let mut notes = Vec::new();
     // The drain may be safe, and the work after it not.
     notes.extend(doc.reboot.line().filter(|_| doc.reboot.verdict == Verdict::Unsafe));
-    notes.push(Prose::labelled(TO_DO, to_do(doc)));
+    notes.push(Prose::labelled(TO_DO, format!("{}{}", before_a_reboot(doc), to_do(doc))));
     let changed = way.filter(|way| !way.as_it_is);
     notes.extend(match changed {
         Some(way) => Some(Prose::labelled(RESULT, ways::result(way))),
@@ -70,12 +70,7 @@ fn what_happens(doc: &DrainPreflight) -> String {
     if let Some(provided) = &doc.header.provided {
         let outcome = provided.outcome.unwrap_or(DrainOutcome::Finishes);
         let start = outcome_in_words(&doc.nodes, outcome, Certainty::Certain);
-        let but = provided.why.as_ref().map(|why| format!(" Even then, {}", sentence(why)));
-        return format!(
-            "{start}, provided that {}.{}",
-            provided.conditions(),
-            but.unwrap_or_default()
-        );
+        return sentence(&format!("{start}, {}", provided.clause()));
     }
     let start = outcome_in_words(&doc.nodes, doc.drain.outcome, doc.drain.certainty);
     let finishes =
@@ -109,6 +104,16 @@ fn outcome_in_words(nodes: &[String], outcome: DrainOutcome, certainty: Certaint
     format!("Draining {nodes} {}", if certainty == Certainty::Certain { certain } else { possible })
 }
 
+/// What comes before all else where a reboot stops the control plane.
+fn before_a_reboot(doc: &DrainPreflight) -> String {
+    let lost = doc.reboot.findings.iter().find(|finding| {
+        finding.code == Code::EtcdQuorumLost
+            && finding.severity == Severity::Unsafe
+            && finding.counts()
+    });
+    lost.map(|lost| format!("{}. If you do not reboot, ", lost.remedy.alone())).unwrap_or_default()
+}
+
 fn to_do(doc: &DrainPreflight) -> String {
     if let Some(way) = doc.ways.first() {
         return ways::to_do(doc, way);
@@ -118,7 +123,11 @@ fn to_do(doc: &DrainPreflight) -> String {
     }
     reminder(&doc.findings).unwrap_or_else(|| {
         let given = doc.header.assumed.iter().any(|assumed| assumed.given);
-        let first = if given { "make this change. Then " } else { "" };
+        let first = match below_quorum(doc) {
+            Some(loss) => format!("if {} needs a quorum, repair it first. Otherwise ", loss.name),
+            None if given => "make this change. Then ".to_owned(),
+            None => String::new(),
+        };
         format!(
             "{first}drain, do your work, and uncordon {} (commands below).",
             words::nodes(&doc.nodes)
@@ -147,8 +156,14 @@ fn what_else(doc: &DrainPreflight, way: Option<&Way>, first: &str) -> Option<Pro
     let mut clauses = downtime::clauses(&down);
     let fewer = way.into_iter().flat_map(|way| &way.fewer_replicas);
     clauses.extend(ways::fewer(fewer.filter(|fewer| !told(&fewer.name))));
-    if lead.is_none() {
-        clauses.extend(though_safe(doc));
+    match lead.map(|lead| lead.code) {
+        None => clauses.extend(though_safe(doc)),
+        Some(Code::ReplacementPending | Code::GpuCapacityShort | Code::ReplacementNotCreated) => {
+            let cordoned =
+                doc.findings.iter().find(|other| other.code == Code::AnotherNodeCordoned);
+            clauses.extend(cordoned.map(|other| other.message.clone()));
+        }
+        Some(_) => {}
     }
     clauses.extend(ways::remarks(doc).into_iter().filter(|remark| !says(first, remark)));
     (!clauses.is_empty()).then(|| Prose::labelled("Also", sentences(&clauses)))
@@ -169,14 +184,24 @@ fn though_safe(doc: &DrainPreflight) -> impl Iterator<Item = String> {
         _ => losses::pending(doc)
             .map(|pods| format!("{pods} until you uncordon {}", words::nodes(&doc.nodes))),
     };
-    let lacks = |loss: &&WorkloadLoss| loss.before < loss.wanted && 2 * loss.lowest <= loss.wanted;
-    let few = doc.losses.iter().filter(|loss| loss.lowest > 0).find(lacks).map(|loss| {
+    let few = below_quorum(doc).map(|loss| {
         let WorkloadLoss { name, lowest, wanted, .. } = loss;
         format!("{name} lacks replicas already, and has {lowest} of {wanted} during the drain")
     });
     let open = doc.gone().find(|row| row.replacement.outcome == ReplacementOutcome::Unknown);
     let open = open.map(|row| format!("it is unknown whether pod {} is replaced", row.pod));
-    pending.into_iter().chain(few).chain(open)
+    let alone = doc.losses.iter().filter(|loss| loss.after.least == 1 && loss.after.most > 1);
+    let alone = Vec::from_iter(alone.map(|loss| loss.name.clone()));
+    let alone = (doc.after.pending.len() > 1 && !alone.is_empty())
+        .then(|| format!("{} may be left with one replica", words::some_in_words(&alone, 2)));
+    pending.into_iter().chain(alone).chain(few).chain(open)
+}
+
+/// A workload that lacks replicas already, and has half of them or less during the drain.
+fn below_quorum(doc: &DrainPreflight) -> Option<&WorkloadLoss> {
+    doc.losses
+        .iter()
+        .find(|loss| loss.lowest > 0 && loss.before < loss.wanted && 2 * loss.lowest <= loss.wanted)
 }
 
 /// The uncordon would end the work of whoever cordoned the nodes.

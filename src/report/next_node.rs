@@ -14,8 +14,11 @@ pub fn blocks(doc: &DrainPreflight) -> Vec<Block> {
         [] => "nothing that was read".to_owned(),
         _ => items.join(", "),
     };
+    let certain = after.pending.len() <= after.pending_pods.least.try_into().unwrap_or(0);
+    let pending =
+        if certain { "Pending after the drain" } else { "May be Pending after the drain" };
     let blocks = [
-        Prose::labelled("Pending after the drain", list(&after.pending)),
+        Prose::labelled(pending, list(&after.pending)),
         Prose::labelled("PDBs that allow no eviction", list(&after.exhausted_budgets)),
         Prose::labelled("Before the next node", sentence(&after.why)),
     ];
@@ -31,7 +34,7 @@ pub fn line(doc: &DrainPreflight) -> Option<Prose> {
         (None, Some(condition)) => format!("after you uncordon {nodes}, once {condition}"),
         (None, None) => format!("after you uncordon {nodes}"),
     };
-    Some(Prose::labelled("Next node", format!("check it {when}.")))
+    Some(Prose::labelled("Next node", format!("run its preflight {when}.")))
 }
 
 /// That a workload is whole again which no uncordon makes whole.

@@ -443,11 +443,7 @@ pub fn items(findings: Vec<&Finding>, said: &str, wide: bool) -> Vec<Item> {
         if let rest @ [_, ..] = &group[shown..] {
             let objects: Vec<String> = rest.iter().map(|finding| object(&finding.object)).collect();
             let subject = match shown {
-                0 => format!(
-                    "{} (and {} more like it)",
-                    item(first, said, wide).subject,
-                    rest.len() - 1
-                ),
+                0 => format!("{} (and {} more)", item(first, said, wide).subject, rest.len() - 1),
                 _ => format!("{} more: {}", rest.len(), some_of(&objects, NAMED)),
             };
             items.push(Item::about(first, subject));

@@ -169,7 +169,11 @@ fn entries(doc: &DrainPreflight, said: &str, detail: Detail) -> (Vec<Item>, Opti
         return (page::items(doc.findings.iter().collect(), said, true), None);
     }
     let lead = first_lines::lead(doc);
-    let others = doc.findings.iter().filter(|finding| Some(*finding) != lead);
+    let mut others = Vec::from_iter(doc.findings.iter().filter(|finding| Some(*finding) != lead));
+    // The first of several alike stands for all, so it is the one with the worst loss.
+    others.sort_by_key(|finding| {
+        (Reverse(finding.severity), doc.losses.iter().position(|loss| loss.is(finding)))
+    });
     let news = lead.into_iter().chain(others).filter(|finding| is_news(doc, finding, said));
     let mut items = page::items(news.collect(), said, false);
     items.extend(losses::items(doc));

@@ -16,7 +16,7 @@ use super::page::{self, Block, Headline, Page, Prose, RESULT, Report, TO_DO};
 use super::style::Tint;
 use super::table::{Cell, Table};
 use super::ways::{self, command};
-use super::words::{NAMED, counted, sentence, some_of};
+use super::words::{NAMED, counted, sentence, some_in_words, some_of};
 
 /// What `--by` prints.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -290,7 +290,7 @@ impl DrainerRun {
             let outcome = provided.outcome.unwrap_or(DrainOutcome::Finishes);
             let verb =
                 if outcome == DrainOutcome::Finishes { "finishes" } else { "does not finish" };
-            return format!("{who} {verb}, provided that {}", provided.conditions());
+            return format!("{who} {verb}, {}", provided.clause());
         }
         match self.drain.outcome {
             DrainOutcome::Refused => format!("{who} does not begin: {why}"),
@@ -359,11 +359,14 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
     if let Some(reminder) = reminder(&doc.findings) {
         notes.push(Prose::labelled(TO_DO, reminder));
     } else if let Some(way) = way {
-        let lines = match way.before.len() {
-            1 => "the command".to_owned(),
-            several => format!("the {several} commands"),
+        let commands = counted(way.before.len(), "command");
+        let steps = if way.steps.is_empty() {
+            "prepare the cluster".to_owned()
+        } else {
+            some_in_words(&way.steps, 2)
         };
-        notes.push(Prose::labelled(TO_DO, format!("run {lines} below before it begins.")));
+        notes
+            .push(Prose::labelled(TO_DO, format!("before it begins, {steps} ({commands} below).")));
         notes.push(Prose::labelled(RESULT, ways::result(way)));
     } else if let Some(finding) = lost(doc).or(Finding::deciding(&doc.findings))
         && !finding.remedy.text.is_empty()

@@ -352,7 +352,7 @@ fn fixes(doc: &StuckNodes) -> Vec<Block> {
     {
         let names = rest.iter().map(|finding| format!(" {}", shell_quote(&finding.object.name)));
         blocks.push(Prose::text("If the work is over:").into());
-        blocks.push(command(&format!("{line}{}", names.collect::<String>())));
+        blocks.push(command(format!("{line}{}", names.collect::<String>())));
     }
     blocks
 }

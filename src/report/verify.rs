@@ -79,10 +79,12 @@ impl Report for Verification {
             Some(finding) if finding.severity == Severity::Unknown => {
                 sentence(&format!("{}: {}", self.survives, finding.message))
             }
-            Some(finding)
-                if self.survives_any_node != Some(false) || !told.contains(&finding.code) =>
-            {
+            Some(_) if self.survives_any_node != Some(false) => headline.text,
+            Some(finding) if !told.contains(&finding.code) => {
                 format!("{} {}", sentence(&opening(&finding.message)), sentence(&self.survives))
+            }
+            None if self.survives_any_node.is_none() => {
+                format!("No check fails. {}", sentence(&self.survives))
             }
             _ => sentence(&self.survives),
         };

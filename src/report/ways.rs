@@ -15,7 +15,7 @@ pub fn to_do(doc: &DrainPreflight, way: &Way) -> String {
     let open = doc.findings.iter().filter(|finding| finding.counts());
     let mut remedies = doc.worst().into_iter().chain(open).map(|finding| &finding.remedy);
     let repair = remedies.clone().find(|remedy| remedy.helps == Helps::First);
-    let instead = remedies.clone().find_map(|remedy| remedy.instead.as_ref());
+    let instead = doc.worst().and_then(|worst| worst.remedy.instead.as_ref());
     let first = match (repair, &way.delete_node, instead) {
         (Some(repair), ..) => {
             format!("{}, then check again. If that cannot wait, ", repair.alone())
@@ -36,7 +36,13 @@ pub fn to_do(doc: &DrainPreflight, way: &Way) -> String {
         _ if way.dry_run && way.before.len() > 1 => " If it fails, undo the changes.".to_owned(),
         _ => String::new(),
     };
-    format!("{first}{}.{last}", what_to_do(way))
+    let lost = way.downtime.iter().any(|down| down.fate == downtime::Fate::Lost);
+    let save = if lost && !way.as_it_is {
+        " First save the manifests of pods without a controller."
+    } else {
+        ""
+    };
+    format!("{first}{}.{last}{save}", what_to_do(way))
 }
 
 /// What comes of a way: what goes down all the same, and what else it costs.
@@ -145,7 +151,11 @@ pub fn why_not<'a>(
     if reasons.is_empty() {
         return Vec::new();
     }
-    let why = if no_way { "No other way out was found:" } else { "Why no command avoids this:" };
+    let why = if no_way {
+        "No other way out was found:"
+    } else {
+        "What prevents a drain without downtime:"
+    };
     let shown = if wide { reasons.len() } else { 2 };
     let lines = reasons.iter().take(shown).map(|reason| words::sentence(&words::opening(reason)));
     let more = reasons.len().checked_sub(shown).filter(|more| *more > 0);

@@ -25,7 +25,8 @@ const MOST: usize = 50;
 /// Adds the way out, or what makes one impossible.
 pub(super) fn add(run: &mut DrainerRun, snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) {
     let (before, after) = (Vec::new(), Vec::new());
-    let start = Tried { before, after, cluster: snapshot.clone(), run: run.clone() };
+    let start =
+        Tried { steps: Vec::new(), before, after, cluster: snapshot.clone(), run: run.clone() };
     let finishes = match start.until_it_finishes(found, asked) {
         Ok(finishes) => finishes,
         Err(reasons) => {
@@ -45,6 +46,7 @@ pub(super) fn add(run: &mut DrainerRun, snapshot: &Snapshot, found: &Found<'_>, 
     let (drain, command) = (&best.run.drain, format!("# {}", asked.drainer.title));
     run.ways.push(Way {
         downtime,
+        steps: best.steps,
         before: best.before,
         after: best.after,
         ..Way::of(command, drain.outcome, drain.certainty, best.run.verdict)
@@ -54,6 +56,7 @@ pub(super) fn add(run: &mut DrainerRun, snapshot: &Snapshot, found: &Found<'_>, 
 /// Commands, and what the run does once they were typed.
 #[derive(Clone)]
 struct Tried {
+    steps: Vec<String>,
     before: Vec<String>,
     after: Vec<String>,
     cluster: Snapshot,
@@ -126,6 +129,7 @@ impl Tried {
 
     /// Adds the commands of a way, and makes its changes.
     fn change(&mut self, way: Way) -> Result<(), Vec<String>> {
+        extended(&mut self.steps, way.steps);
         let before = extended(&mut self.before, way.before);
         // What was changed last is put back first.
         let mut after = way.after;
@@ -204,5 +208,6 @@ fn by_the_drainer(mut way: Way, request: &Request) -> Way {
     let drain = request.kubectl.line(["drain"]);
     way.before.retain(|line| !own.contains(line) && !line.starts_with(&drain));
     way.after.retain(|line| !own.contains(line));
+    way.steps.pop();
     way
 }

@@ -17,7 +17,7 @@ ids! {
     BudgetId
     /// The place of a controller in [`Model::controllers`](super::model::Model::controllers).
     ControllerId
-    /// The place of a pod in [`Model::candidates`](super::model::Model::candidates).
+    /// The place of a pod among those that a drain may evict.
     CandidateId
     /// The place of a pod in [`Model::waiting`](super::model::Model::waiting).
     WaitingId

@@ -22,7 +22,7 @@ use super::{replicas, tolerations};
 const NO_POD: &str = "gpustack-ha/no-pod";
 
 /// Makes the disruption controller count a budget anew.
-const COUNTED: &str = "gpustack-ha/counted";
+const COUNTED: &str = "gpustack-ha/recount";
 
 /// What is typed before the drain, and after the work on the nodes.
 #[derive(Debug, Default)]

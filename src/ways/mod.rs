@@ -147,13 +147,17 @@ fn search_ways(
     for goal in goals {
         let changes = search.solve(goal);
         let Some(judged) = search.judge(&changes) else { continue };
-        if judged.problems.open > 0 || !judged.problems.downtime.is_empty() {
+        // The reasons are those of the best way, which comes first.
+        if ways.is_empty() && (judged.problems.open > 0 || !judged.problems.downtime.is_empty()) {
             document.no_way_out = reasons::reasons(&search, &judged);
         }
         // More replicas that leave others without a node are no way out.
         let crowds = now.open == 0 && crowds_out(document, &judged, &changes);
         if crowds {
-            document.no_way_out = vec!["more replicas leave other pods Pending".to_owned()];
+            document.no_way_out = vec![
+                "Additional replicas would use the capacity that other evicted pods need"
+                    .to_owned(),
+            ];
         }
         let mut down = judged.problems.downtime.iter();
         let breaks = down.any(Downtime::breaks_the_cluster);

@@ -9,6 +9,6 @@ cases:
   what such nodes have room for is asked for with one capture:
     {ask: [n2], verdict: unknown, exit: 3, outcome: finishes, notAssessed: [where the replacement of deployment/app/other fits], document: {/findings/0/remedy/text: "capture the missing objects, then check again:"}}
   no node is called drainable of which that is not known:
-    {ask: [--each], verdict: unknown, exit: 3, document: {/headline/text: "2 of 2 drains finish. 2 have unknown effects.", /headline/todo: "capture the missing objects, then check again (command below)."}}
+    {ask: [--each], verdict: unknown, exit: 3, document: {/headline/text: "2 of 2 drains finish. 2 of 2 have unknown effects.", /headline/todo: "capture the missing objects, then check again (command below)."}}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: n1, labels: {kubernetes.io/hostname: n1}}}

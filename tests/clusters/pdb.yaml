@@ -38,7 +38,7 @@ cases:
       /budgets/3/canEverAllow: true
       /budgets/4/name: single
       /budgets/4/canEverAllow: false
-      /budgets/4/why: "1 healthy, 1 required: allows none now; none, even with all pods Ready: 1 healthy, 1 required"
+      /budgets/4/why: "allows none, even with all pods Ready: 1 healthy, 1 required"
       /budgets/4/selects: [single-1-0]
       /budgets/4/release: charted
       /budgets/5/name: typo

@@ -9,7 +9,7 @@ cases:
     verdict: safe
     exit: 0
     findings: [install-not-found: info, pdb-missing: info]
-    document: {/install: null, /survivesAnyNode: null, /survives: "app/cache has one replica, which fails with its node", /checks/0/component: 2 workloads, /checks/0/state: ok}
+    document: {/install: null, /survivesAnyNode: null, /survives: "app/cache has only one replica", /checks/0/component: 2 workloads, /checks/0/state: ok}
   what few files leave open is told once:
     {ask: [verify], without: [Lease, EndpointSlice], verdict: unknown, exit: 3, document: {/checks/0/component: 2 workloads, /checks/0/state: unknown}}
   an API server may run where no pod shows it:

@@ -33,8 +33,8 @@ cases:
     exit: 1
     document:
       /ways/0/before/0: "kubectl patch pdb first -n both --type=merge -p '{\"spec\":{\"selector\":{\"matchLabels\":{\"gpustack-ha/no-pod\":\"\"}}}}'"
-      /ways/0/before/1: kubectl annotate pdb second -n both gpustack-ha/counted=
-      /ways/0/after/2: kubectl annotate pdb second -n both gpustack-ha/counted-
+      /ways/0/before/1: kubectl annotate pdb second -n both gpustack-ha/recount=
+      /ways/0/after/2: kubectl annotate pdb second -n both gpustack-ha/recount-
   what an autoscaler sets is set by its bounds:
     ask: [n1, --pod-selector, app=auto]
     verdict: unsafe

@@ -152,10 +152,36 @@ fn drain(document: &Value, head: &str, page: &str) -> Claims {
     };
     let replicas =
         |loss: &Value| format!("runs {} of {} replicas", loss["after"]["most"], loss["before"]);
+    let is_outage = |found: &Value| {
+        found["code"] == "single-replica"
+            && found["certainty"] == "certain"
+            && found["severity"] == document["verdict"]
+            && found["accepted"] == false
+    };
+    let is_evicted = |loss: &Value| {
+        evictions.iter().any(|row| {
+            row["action"] == "evict" && text(&row["pod"]).starts_with(text(&loss["name"]))
+        })
+    };
     let mut fractions = head.split(' ').filter_map(|word| word.split_once('/'));
     vec![
         ("fits on one screen", page.lines().count() <= SCREEN),
         ("how the drain ends", first.contains(verb)),
+        ("nothing is evicted", !first.contains("evicts nothing.") || evicted == 0),
+        (
+            "an outage comes before fewer replicas",
+            !losses.iter().any(|loss| is_said(loss, "runs "))
+                || !list(&document["findings"]).iter().any(is_outage),
+        ),
+        (
+            "a certain outage",
+            !losses.iter().any(|loss| {
+                loss["before"] == 1
+                    && loss["lowest"] == 0
+                    && is_said(loss, "may have no Ready pod until you")
+                    && is_evicted(loss)
+            }),
+        ),
         (
             "pods evicted",
             !of_one_drain
@@ -207,7 +233,9 @@ fn drain(document: &Value, head: &str, page: &str) -> Claims {
 fn each(document: &Value) -> Claims {
     let rows = list(&document["nodes"]);
     let of_all = format!(" of {} drain{}", rows.len(), if rows.len() == 1 { "" } else { "s" });
-    let first = text(&document["headline"]["text"]).replace(&of_all, "");
+    let first = text(&document["headline"]["text"])
+        .replace(&of_all, "")
+        .replace(&format!(" of {} ", rows.len()), " ");
     let counts = |phrases: &[&str], is: &dyn Fn(&Value) -> bool| {
         stated(&first, phrases).unwrap_or(0) == rows.iter().filter(|row| is(row)).count()
     };
@@ -238,6 +266,7 @@ fn plan(document: &Value) -> Claims {
     let total = |what| stated(first, &[what]).unwrap_or(0);
     vec![
         ("steps", total("step") == steps.len()),
+        ("what goes wrong in any case", first.contains(text(&document["provided"]["why"]))),
         (
             "evictions",
             total("eviction") == steps.iter().map(|step| number(&step["evictions"])).sum::<usize>(),

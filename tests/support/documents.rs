@@ -33,6 +33,7 @@ fn finding(code: Code, severity: Severity, object: ObjectRef, message: &str) -> 
         consequence: String::new(),
         remedy: Remedy::default(),
         otherwise: Vec::new(),
+        stays_up: false,
         accepted: false,
         location: None,
         values_key: None,

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::checks::{count, listed};
+use crate::checks::listed;
 use crate::findings::outcome::DrainOutcome;
 use crate::kubernetes::workloads::Owner;
 use crate::report::document::{After, UnservedRow, Until};
@@ -26,8 +26,10 @@ pub(super) fn after(context: &Context<'_>, unserved: &[UnservedRow]) -> After {
             && end.ended.iter().all(|outcome| *outcome == DrainOutcome::Finishes)
     });
     let mut reasons = Vec::new();
-    if finished != Outcomes::Always {
-        reasons.push("this drain may not finish".to_owned());
+    match finished {
+        Outcomes::Always => {}
+        Outcomes::Never => reasons.push("this drain does not finish".to_owned()),
+        Outcomes::Sometimes => reasons.push("this drain may not finish".to_owned()),
     }
     reasons.extend(told(&short, ["has", "have"], "fewer Ready pods than before"));
     reasons.extend(told(&exhausted, ["allows", "allow"], "no further eviction"));
@@ -47,7 +49,7 @@ pub(super) fn after(context: &Context<'_>, unserved: &[UnservedRow]) -> After {
         "every evicted workload has its Ready count back, and its PDBs allow an eviction".to_owned()
     } else {
         let pending =
-            if pending.is_empty() { "" } else { ", and wait until the Pending pods are Ready" };
+            if pending.is_empty() { "" } else { ", and make sure that no pod stays Pending" };
         format!("{}. Uncordon first{pending}", reasons.join("; "))
     };
     After {
@@ -91,9 +93,7 @@ fn exhausted<'a>(trace: &'a Trace<'_>, end: &'a State<'_>) -> impl Iterator<Item
 /// The workloads with fewer Ready pods than before.
 fn short<'a>(trace: &'a Trace<'a>, end: &'a FinalState<'a>) -> impl Iterator<Item = String> {
     let short = trace.model.workloads.with_ids().filter(|(index, workload)| {
-        let back =
-            end.replacements_of(*index).filter(|(_, replacement)| trace.lands(end, replacement));
-        let now = workload.ready_staying + count(back.count());
+        let now = super::workloads::left(trace, end, *index, true);
         let mut controllers = trace.model.controllers.iter();
         now < workload.ready_before
             && !controllers.any(|controller| {

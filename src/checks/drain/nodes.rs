@@ -45,11 +45,11 @@ fn refused_node(context: &Context<'_>, turn: usize) -> Vec<Finding> {
         severity,
         certainty,
         object("Node", "", node),
-        format!("{}. kubectl evicts nothing", says.collect::<Vec<_>>().join(". ")),
+        format!("{}. kubectl evicts nothing from {node}", says.collect::<Vec<_>>().join(". ")),
     )
     .on(node)
     .shown_by(evidence.collect())
-    .so(format!("kubectl cordons {node} and stops"))
+    .so(format!("kubectl leaves {node} cordoned, with all its pods"))
     .fix(match made_by_gpustack {
         true => models::leave_alone(context, node),
         false => add_flags(context, turn, reasons.keys()),

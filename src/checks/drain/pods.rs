@@ -258,7 +258,7 @@ pub fn daemon_sets(context: &Context<'_>) -> Vec<Finding> {
         .on(node)
         .shown_by(pods)
         .so("they keep running, and keep their host ports")
-        .fix(Remedy::new("nothing: they stop with the machine"));
+        .fix(Remedy::new("nothing: a drain never evicts them"));
         found.push(item);
     }
     found

@@ -232,6 +232,9 @@ pub fn reasons(trace: &Trace<'_>, end: &State<'_>, index: ReplacementId) -> Vec<
     reasons
 }
 
+const OUT_OF_ORDER: &str =
+    "the StatefulSet waits for a pod with a lower ordinal to be Ready (OrderedReady)";
+
 /// Why replacements of a workload are not created.
 pub fn not_created_reasons(trace: &Trace<'_>, workload: WorkloadId) -> Vec<String> {
     let mut why = Vec::new();
@@ -246,11 +249,7 @@ pub fn not_created_reasons(trace: &Trace<'_>, workload: WorkloadId) -> Vec<Strin
                     !end.in_order(&trace.model, replacement.controller, candidate)
                 })
             {
-                why.push(
-                    "the StatefulSet waits for a pod with a lower ordinal to be Ready \
-                        (OrderedReady)"
-                        .to_owned(),
-                );
+                why.push(OUT_OF_ORDER.to_owned());
             }
             let creation = &controller.start.creation;
             why.extend(creation.refused.clone());
@@ -319,6 +318,18 @@ pub(super) fn not_created(
             (None, Some((name, command))) => {
                 Remedy::new(format!("raise quota {name}, then check again:")).command(command)
             }
+            (None, None) if reasons == [OUT_OF_ORDER] => Remedy::new(format!(
+                "get all pods of {} Ready before you drain, then check again",
+                entry.key.name
+            ))
+            .command(context.kubectl.line([
+                "get",
+                "pods",
+                "-n",
+                &entry.key.namespace,
+                "-o",
+                "wide",
+            ])),
             (None, None) => Remedy::new("fix that cause before you drain, then check again")
                 .command(context.kubectl.line([
                     "get",

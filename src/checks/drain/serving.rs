@@ -312,7 +312,10 @@ fn unserved_webhooks(
         (false, _) => {
             let called: Vec<&Webhook> = closed.iter().map(webhook).collect();
             let affected = admission::affected_requests(context.snapshot, &called);
-            format!("until then the API server rejects requests to {}", first_request(&affected))
+            format!(
+                "while it is down, the API server rejects requests to {}",
+                first_request(&affected)
+            )
         }
         (true, Some(without)) => without,
         (true, None) => "failurePolicy is Ignore: requests wait for the timeout, then skip this \
@@ -349,7 +352,11 @@ fn unserved_webhooks(
         },
         match no_new_pods {
             Some(place) => {
-                format!("{rejects} new pods{place} {}. {}", when(loss), opening(&webhooks))
+                format!(
+                    "{rejects} new pods{place} {}. {} until then",
+                    when(loss),
+                    opening(&webhooks)
+                )
             }
             None => format!("{webhooks} {}", when(loss)),
         },

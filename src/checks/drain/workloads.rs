@@ -292,9 +292,10 @@ fn told(
     })
     .fix(applies.remedy);
     item.node = first_node(context.trace, index);
-    if let Code::ReplacementPending | Code::GpuCapacityShort = applies.code
-        && let Some(scaler) = autoscaling::autoscaler(context.snapshot)
-    {
+    let pending = matches!(applies.code, Code::ReplacementPending | Code::GpuCapacityShort);
+    let mut ends = context.trace.final_states.iter();
+    item.stays_up = pending && ends.all(|end| end.workload_lows[index].possible > 0);
+    if pending && let Some(scaler) = autoscaling::autoscaler(context.snapshot) {
         item.evidence.push(format!("{scaler} may add a node, which the verdict does not assume"));
     }
     if let Some(part) = serving::part(context.snapshot, &entry.key)
@@ -408,7 +409,14 @@ pub(super) fn left_with(
     outcomes: Outcomes,
     until: &str,
 ) -> String {
+    let always_down = trace.final_states.iter().all(|end| end.workload_lows[index].certain == 0);
     match short_of(trace, index, entry, outcomes) {
+        // The outage is certain, and only its length is not.
+        Some(_)
+            if always_down && matches!(left_ready(trace, index), Span { least: 0, most: 1.. }) =>
+        {
+            format!("{} has no Ready pod until it is replaced, at worst {until}", entry.key.name)
+        }
         Some(short) => format!("{short} {until}"),
         None => {
             let stays = if outcomes == Outcomes::Always { "stays" } else { "may stay" };

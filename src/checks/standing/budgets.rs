@@ -117,7 +117,7 @@ pub fn why(review: &Review<'_>) -> String {
                 computed, every eviction gets 429",
             status.observed_generation
         ));
-    } else if guards_something {
+    } else if guards_something && !matches!(review.ever, Ever::Never) {
         let numbers =
             format!("{} healthy, {} required", status.current_healthy, status.desired_healthy);
         parts.push(match review.now {
@@ -146,14 +146,18 @@ pub fn why(review: &Review<'_>) -> String {
         }
         Ever::Never => Some(match &review.at_best {
             Some(Status::Computed { healthy, desired, expected }) if *expected > 0 => {
-                format!("none, even with all pods Ready: {healthy} healthy, {desired} required")
+                format!(
+                    "allows none, even with all pods Ready: {healthy} healthy, {desired} \
+                    required"
+                )
             }
             _ if review.budget.spec.max_unavailable.is_none()
                 && review.budget.spec.min_available.is_none() =>
             {
-                "none: it has neither minAvailable nor maxUnavailable".to_owned()
+                "allows none: it has neither minAvailable nor maxUnavailable".to_owned()
             }
-            _ => "none: a percentage needs the scale of a controller, and these pods have none"
+            _ => "allows none: a percentage needs the scale of a controller, and these pods \
+                have none"
                 .to_owned(),
         }),
         Ever::Nothing => Some(if review.guarded.is_empty() {
@@ -355,18 +359,11 @@ pub fn never_allows(facts: &Facts<'_>) -> Vec<Finding> {
         )
         .fact(why(review))
         .fact(format!("guards {}", listed(&names(review))))
-        .so(format!("draining any node that runs {} hangs", a_pod_of(review)))
+        .so("a drain hangs on any node that runs one of its pods")
         .fix(allow_one(facts, review));
         item.otherwise = vec![allow_by_number(facts, review)];
         Some(item)
     })
-}
-
-fn a_pod_of(review: &Review<'_>) -> String {
-    match names(review).as_slice() {
-        [only] => format!("a pod of {only}"),
-        _ => "one of its pods".to_owned(),
-    }
 }
 
 /// What makes a budget allow one: one more replica, or another number.
@@ -433,7 +430,7 @@ fn allow_by_number(facts: &Facts<'_>, review: &Review<'_>) -> Remedy {
         // A share of pods without a scale is none.
         let keep = (count(review.pods().count()) - 1).max(0);
         (
-            "give it an integer minAvailable that allows one eviction:",
+            "set minAvailable to a number that allows one eviction:",
             format!(r#"{{"spec":{{"maxUnavailable":null,"minAvailable":{keep}}}}}"#),
         )
     } else {

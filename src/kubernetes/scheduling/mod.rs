@@ -129,7 +129,7 @@ pub fn suits(snapshot: &Snapshot, node: &Node, choice: &NodeChoice) -> Decision 
     }
     let node = lasting(node);
     let state = NodeState::new(&node);
-    let filters: [&dyn Fn() -> Decision; 4] = [
+    let filters: [&dyn Fn() -> Decision; _] = [
         &|| node_name::filter(&state, choice),
         &|| taint_toleration::filter(&state, choice, TOLERATIONS_COMPARE.holds(snapshot)),
         &|| node_affinity::filter(&state, choice),
@@ -350,7 +350,7 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
             ];
             return first(by_pods.into_iter().chain([unread.clone()]));
         }
-        let filters: [&dyn Fn() -> Decision; 8] = [
+        let filters: [&dyn Fn() -> Decision; _] = [
             &|| node_unschedulable::filter(node, choice),
             &|| node_name::filter(node, choice),
             &|| taint_toleration::filter(node, choice, self.placement.comparisons),
