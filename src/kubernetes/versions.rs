@@ -4,6 +4,7 @@
 //! is newer than its API server (the version skew policy). Where neither is known, the newest
 //! version counts that the project is held against.
 
+use crate::cluster::objects::Node;
 use crate::cluster::snapshot::{ServerVersion, Snapshot};
 
 /// The newest minor version that the project is held against.
@@ -64,12 +65,13 @@ impl Version {
     pub fn of(snapshot: &Snapshot) -> Self {
         let server = snapshot.server_version.as_ref().and_then(ServerVersion::minor);
         let newest_kubelet = || {
-            let nodes = snapshot.nodes.seen().iter();
-            let kubelets = nodes.filter_map(|node| {
-                let git_version = node.status.node_info.kubelet_version.to_string();
-                ServerVersion { git_version }.minor()
+            let kubelet = |node: &Node| node.status.node_info.kubelet_version.to_string();
+            let alike = snapshot.nodes.seen().chunk_by(|one, next| {
+                one.status.node_info.kubelet_version == next.status.node_info.kubelet_version
             });
-            kubelets.max()
+            alike
+                .filter_map(|nodes| ServerVersion { git_version: kubelet(&nodes[0]) }.minor())
+                .max()
         };
         Self(server.or_else(newest_kubelet).unwrap_or(NEWEST))
     }

@@ -47,16 +47,19 @@ pub fn tried(
         findings.iter().filter_map(|finding| change(&finding.remedy)).collect();
     let changeable: Problems =
         findings.iter().filter(|finding| change(&finding.remedy).is_some()).map(known_by).collect();
-    // Mostly one look shows that all of it helps.
+    let pods = snapshot.pods.seen().len();
+    // Mostly one look shows that all of it helps. Each command costs a pass over the pods, though.
     if advised.is_empty()
-        || after(snapshot, &advised)
-            .is_some_and(|(_, left)| left.is_disjoint(&changeable) && harmless(&left, &standing))
+        || advised.len() * pods <= WORK
+            && after(snapshot, &advised).is_some_and(|(_, left)| {
+                left.is_disjoint(&changeable) && harmless(&left, &standing)
+            })
     {
         return;
     }
     let mut cluster = snapshot.clone();
     let mut last = Remedy::default();
-    let mut left = WORK / snapshot.pods.seen().len().max(LEAST);
+    let mut left = WORK / pods.max(LEAST);
     for finding in findings.iter_mut().filter(|finding| change(&finding.remedy).is_some()) {
         let problem = known_by(finding);
         if !standing.contains(&problem) {

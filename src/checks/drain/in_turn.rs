@@ -7,6 +7,7 @@ use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::kubectl::Kubectl;
 use crate::gpustack::models;
+use crate::kubernetes::selectors;
 use crate::kubernetes::workloads;
 use crate::operators::{self, Recreation};
 use crate::report::document::{Action, EvictionRow, WorkloadLoss};
@@ -163,7 +164,11 @@ fn ready_of_some(snapshot: &Snapshot, namespace: &str, workload: &str) -> Option
     let (status, desired) = (&deployment.status, deployment.spec.replicas.unwrap_or(1));
     let name = &deployment.metadata.name;
     let its = |key: workloads::WorkloadKey| key.kind == "Deployment" && key.name == *name;
-    let is_its = |pod: &&Pod| workloads::key(snapshot, pod).is_some_and(its);
+    // The selector is quicker to ask than the chain of owners.
+    let is_its = |pod: &&Pod| {
+        selectors::matches(&deployment.spec.selector, &pod.metadata.labels)
+            && workloads::key(snapshot, pod).is_some_and(its)
+    };
     // The status is of the time of reading, and steps before may have made others Ready.
     let pods: Vec<&Pod> = snapshot.pods.seen_in(namespace).filter(is_its).collect();
     let ready = match pods.is_empty() {

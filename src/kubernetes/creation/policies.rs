@@ -34,10 +34,10 @@ pub(super) fn obstacles(snapshot: &Snapshot, namespace: &str, labels: &StringMap
 
 /// Policies that may deny a request; `requested` is what is asked for, as a person would say it.
 pub fn may_deny(snapshot: &Snapshot, request: &Request<'_>, requested: &str) -> Vec<Obstacle> {
-    let known = policies(snapshot);
     let what = |name: &str| format!("whether {name} admits {requested}");
     let mut found = mutating(snapshot, request, &what);
-    if !known.contains(&Kind::ValidatingAdmissionPolicy) {
+    // Without a server's version, finding it costs a pass over the nodes.
+    if matches!(snapshot.admission_policies.all(), Ok([])) || !VALIDATING_POLICIES.holds(snapshot) {
         return found;
     }
     let (policies, bindings) =
