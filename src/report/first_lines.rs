@@ -142,8 +142,13 @@ fn what_else(doc: &DrainPreflight, way: Option<&Way>, first: &str) -> Option<Pro
         return None;
     }
     let lead = lead(doc);
+    // It may be one of "and 48 more".
+    let in_first = |lead: &Finding| {
+        says(first, &lead.object.name)
+            || losses::cost(doc, lead).is_some_and(|cost| says(first, &cost))
+    };
     let told = lead
-        .filter(|lead| lead.code != Code::ReplacementPreempts && says(first, &lead.object.name))
+        .filter(|lead| lead.code != Code::ReplacementPreempts && in_first(lead))
         .map(|lead| losses::of_first_line(doc, lead))
         .unwrap_or_default();
     let told = |name: &str| told.iter().any(|loss| loss.name == name);

@@ -23,6 +23,10 @@ pub fn problems(
     let head = Vec::from_iter(head.split_whitespace()).join(" ");
     let mut problems =
         [style(document, &page, objects), repeated(&page), empty_columns(&page)].concat();
+    if let Some((first, also)) = head.split_once(" Also: ") {
+        let again = also.split(". ").filter(|sentence| first.contains(sentence));
+        problems.extend(again.map(|sentence| format!("twice: {sentence}")));
+    }
     let claims = match text(&document["kind"]) {
         "DrainPreflight" => drain(document, &head, &page),
         "DrainPreflights" => each(document),
