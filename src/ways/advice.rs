@@ -42,12 +42,12 @@ pub fn tried(
         let problems = problems(&assess(&changed, found.as_ref().and_then(Found::one)));
         Some((changed, problems))
     };
-    let mut standing = problems(findings);
-    let advised: Vec<String> =
-        findings.iter().filter_map(|finding| change(&finding.remedy)).collect();
-    let changeable: Problems =
-        findings.iter().filter(|finding| change(&finding.remedy).is_some()).map(known_by).collect();
     let pods = snapshot.pods.seen().len();
+    let mut standing = problems(findings);
+    // One more than can be tried is enough to know that there are too many.
+    let fixes =
+        findings.iter().filter_map(|finding| Some((change(&finding.remedy)?, known_by(finding))));
+    let (advised, changeable): (Vec<String>, Problems) = fixes.take(WORK / pods.max(1) + 1).unzip();
     // Mostly one look shows that all of it helps. Each command costs a pass over the pods, though.
     if advised.is_empty()
         || advised.len() * pods <= WORK

@@ -145,6 +145,7 @@ impl Placement<'_> {
         {
             return true;
         }
+        let wholes = |count| WHOLE.saturating_mul(i128::try_from(count).unwrap_or(i128::MAX));
         let mut scarce = BTreeSet::new();
         let mut shares: Vec<i128> = vec![0; domains.len()];
         let nodes = domains
@@ -171,12 +172,16 @@ impl Placement<'_> {
                 None => shares[domain] = i128::MAX,
                 Some(share) => shares[domain] = shares[domain].saturating_add(share),
             }
+            // Further nodes only add to it.
+            if closed == 0 && shares[domain] > wholes(asked.len()) {
+                return true;
+            }
         }
         // Those that would be hardest to fill are the ones that are closed.
         shares.sort_unstable();
         shares.truncate(domains.len().saturating_sub(closed));
         let all = shares.into_iter().fold(0, i128::saturating_add);
-        all > WHOLE.saturating_mul(i128::try_from(scarce.len()).unwrap_or(i128::MAX))
+        all > wholes(scarce.len())
     }
 
     /// What was left of a resource on each node at first.
