@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use typed_arena::Arena;
 
+use crate::checks::drain::preflight::Request;
 use crate::cluster::ids::PodId;
 use crate::cluster::objects::{Condition, IntOrPercent, Node, Pod, PodDisruptionBudget, PodStatus};
 use crate::cluster::snapshot::Snapshot;
@@ -30,26 +31,27 @@ pub struct Clusters<'a> {
     pub base: &'a Snapshot,
     /// The same, with what was looked up about it.
     pub before: Before<'a>,
-    /// The nodes to be drained.
-    pub drained: Vec<String>,
+    /// The drain as it was asked for.
+    pub request: &'a Request,
     /// Keeps the clusters.
     pub arena: &'a Arena<Snapshot>,
 }
 
-/// Why a change is impossible.
-pub type Refused = (Change, String);
+/// Changes that are impossible, and why.
+pub type Refused = Vec<(Change, String)>;
 
 impl<'a> Clusters<'a> {
     /// The cluster with these changes. Where new pods go is chosen anew for each `draw`.
     ///
     /// # Errors
-    /// The change that is impossible, and why.
+    /// The changes that are impossible, and why.
     pub fn with(&self, changes: &[Change], draw: usize) -> Result<Before<'a>, Refused> {
         let moves = changes.iter().any(Change::moves_pods);
         let mut snapshot = self.base.clone();
-        if moves && !changes.contains(&Change::OneByOne) {
+        let cordoned = cordoned_together(self.request, changes);
+        if moves {
             // New pods shall not be scheduled where the drain evicts them.
-            self.cordon(&mut snapshot, self.drained.iter(), true);
+            self.cordon(&mut snapshot, cordoned.iter(), true);
         }
         let uncordoned = changes.iter().filter_map(|change| match change {
             Change::Uncordon(node) => Some(node),
@@ -65,7 +67,7 @@ impl<'a> Clusters<'a> {
         for change in changes {
             if let Change::KeepOff(workload) = change {
                 let rolled = tolerations::rolled_out(snapshot, workload);
-                snapshot = rolled.map_err(|why| (change.clone(), why))?;
+                snapshot = rolled.map_err(|why| vec![(change.clone(), why)])?;
             }
         }
         let new = self.change_workloads(&mut snapshot, changes)?;
@@ -74,14 +76,17 @@ impl<'a> Clusters<'a> {
             true => settled(Before::new(snapshot), self.arena, draw),
             false => (Before::new(snapshot), false),
         };
-        if let Some((change, _)) = new.last().filter(|_| preempts) {
-            return Err((change.clone(), "another replica would preempt other pods".to_owned()));
+        if preempts && !new.is_empty() {
+            return Err(preempting(snapshot, new));
         }
+        let mut refused = Refused::new();
         for (change, name) in new {
             let pod = before.snapshot().pods.find(&name.0, &name.1);
-            if let Some(why) = pod.and_then(|pod| not_ready(&before, pod, &self.drained)) {
-                return Err((change, why));
-            }
+            let why = pod.and_then(|pod| not_ready(&before, pod, cordoned));
+            refused.extend(why.map(|why| (change, why)));
+        }
+        if !refused.is_empty() {
+            return Err(refused);
         }
         if let Some(snapshot) = with_budgets(before.snapshot(), changes)? {
             before.follow(self.arena.alloc(snapshot), &BTreeSet::new());
@@ -107,13 +112,20 @@ impl<'a> Clusters<'a> {
         changes: &[Change],
     ) -> Result<Vec<(Change, Name)>, Refused> {
         let mut new = Vec::new();
+        let mut refused = Refused::new();
         let mut gone = Vec::new();
         let mut pods = Vec::new();
         for change in changes {
             match change {
                 Change::Scale(workload, more) => {
                     let made = replicas::scale(snapshot, &self.before, workload, *more);
-                    let made = made.map_err(|why| (change.clone(), why))?;
+                    let made = match made {
+                        Ok(made) => made,
+                        Err(why) => {
+                            refused.push((change.clone(), why));
+                            continue;
+                        }
+                    };
                     new.extend(made.iter().map(|pod| {
                         let (namespace, name) = pod.key();
                         (change.clone(), (namespace.to_owned(), name.to_owned()))
@@ -124,7 +136,8 @@ impl<'a> Clusters<'a> {
                     let Some(mut job) = snapshot.jobs.find(namespace, name).cloned() else {
                         continue;
                     };
-                    admitted::job_update(self.base, &job).map_err(|why| (change.clone(), why))?;
+                    admitted::job_update(self.base, &job)
+                        .map_err(|why| vec![(change.clone(), why)])?;
                     job.spec.suspend = true;
                     snapshot.objects.jobs.exchange(vec![job]);
                     let of_job = |index: &PodId| {
@@ -137,18 +150,41 @@ impl<'a> Clusters<'a> {
                         snapshot.pods.seen_in(namespace).ids().filter(of_job).collect();
                     for pod in &ended {
                         admitted::end(self.base, snapshot.pods.at(*pod))
-                            .map_err(|why| (change.clone(), why))?;
+                            .map_err(|why| vec![(change.clone(), why)])?;
                     }
                     gone.extend(ended);
                 }
                 _ => {}
             }
         }
+        if !refused.is_empty() {
+            return Err(refused);
+        }
         if !gone.is_empty() || !pods.is_empty() {
             snapshot.objects.pods.exchange(gone, pods);
         }
         Ok(new)
     }
+}
+
+/// The nodes that are cordoned at the same time: none where they are drained one at a time.
+pub fn cordoned_together<'r>(request: &'r Request, changes: &[Change]) -> &'r [String] {
+    let in_turn = request.one_by_one && request.nodes.len() > 1;
+    if in_turn || changes.contains(&Change::OneByOne) { &[] } else { &request.nodes }
+}
+
+/// The changes to do without when new pods preempt others: half of those with the highest priority,
+/// since the other half may fit.
+fn preempting(snapshot: &Snapshot, new: Vec<(Change, Name)>) -> Refused {
+    let priority = |(_, name): &(Change, Name)| {
+        snapshot.pods.find(&name.0, &name.1).map(|pod| pod.spec.priority)
+    };
+    let highest = new.iter().map(priority).max().flatten();
+    let mut suspects: Vec<_> =
+        new.into_iter().rev().filter(|new| priority(new) == highest).collect();
+    suspects.truncate(suspects.len().div_ceil(2));
+    let why = "another replica would preempt other pods";
+    suspects.into_iter().map(|(change, _)| (change, why.to_owned())).collect()
 }
 
 /// Gives nodes to Pending pods whose workload has no pod with a node, which the simulation would
@@ -233,7 +269,7 @@ fn incoming(pod: &Pod) -> Incoming<'_> {
     Incoming { namespace: &pod.metadata.namespace, labels: &pod.metadata.labels, spec: &pod.spec }
 }
 
-/// Why a new pod does not get Ready, where these nodes are drained.
+/// Why a new pod does not get Ready, where these nodes are cordoned for the drain.
 fn not_ready(before: &Before<'_>, pod: &Pod, drained: &[String]) -> Option<String> {
     if pod.ready() {
         return None;
@@ -312,11 +348,11 @@ fn with_budgets(snapshot: &Snapshot, changes: &[Change]) -> Result<Option<Snapsh
             if let Some(guard) = guard.filter(operators::Guard::written_back) {
                 let operator = guard.operator().unwrap_or("its operator");
                 let name = &budget.metadata.name;
-                return Err((change.clone(), format!("{operator} writes PDB {name} back")));
+                return Err(vec![(change.clone(), format!("{operator} writes PDB {name} back"))]);
             }
             if let Some(program) = operators::writes_budget_back(budget) {
                 let name = &budget.metadata.name;
-                return Err((change.clone(), format!("{program} writes PDB {name} back")));
+                return Err(vec![(change.clone(), format!("{program} writes PDB {name} back"))]);
             }
             change_budget(&mut changed, change);
         }

@@ -87,7 +87,7 @@ impl Change {
     }
 
     /// Whether one takes the place of the other.
-    fn replaces(&self, other: &Self) -> bool {
+    pub fn replaces(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Last(_), Self::Last(_)) => true,
             // A rollout moves the pods that another replica would stand in for.

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::json;
 
 use crate::checks;
+use crate::checks::drain::preflight::Request;
 use crate::cluster::objects::{HorizontalPodAutoscaler, PodDisruptionBudget, Toleration};
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::kubectl::Kubectl;
@@ -14,6 +15,7 @@ use crate::report::document::{ServedKind, Until};
 use crate::simulation::before::Before;
 use crate::text::harmless;
 
+use super::altered::cordoned_together;
 use super::change::{Change, Name};
 use super::search::Judged;
 use super::{replicas, tolerations};
@@ -44,15 +46,15 @@ struct Writer<'a> {
 
 /// The commands for these changes.
 pub fn commands(
-    kubectl: &Kubectl,
+    request: &Request,
     snapshot: &Snapshot,
-    nodes: &[String],
     changes: &[Change],
     judged: &Judged,
 ) -> Commands {
+    let Request { kubectl, nodes, .. } = request;
     let writer = Writer { kubectl, snapshot, judged };
     let mut commands = Commands::default();
-    if !changes.contains(&Change::OneByOne) {
+    if !cordoned_together(request, changes).is_empty() {
         if changes.iter().any(Change::moves_pods) {
             commands.before.push(writer.on_nodes("cordon", nodes));
         }

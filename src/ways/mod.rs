@@ -133,12 +133,8 @@ fn search_ways(
     now: &Problems,
 ) -> Vec<(Way, Request)> {
     let arena = Arena::new();
-    let clusters = Clusters {
-        base: snapshot,
-        before: Before::new(snapshot),
-        drained: request.nodes.clone(),
-        arena: &arena,
-    };
+    let clusters =
+        Clusters { base: snapshot, before: Before::new(snapshot), request, arena: &arena };
     let mut search = Search::new(clusters, found, request);
     let mut ways: Vec<(Way, Request)> = Vec::new();
     let mut chosen = Vec::new();
@@ -248,7 +244,8 @@ fn as_it_is(document: &DrainPreflight, request: &Request, now: Problems) -> Opti
             .command
             .clone()
             .unwrap_or_else(|| format!("# {}", harmless(remedy.alone(), false)));
-        if !after.contains(&line) {
+        let uncordons = |node: &String| line == request.kubectl.line(["uncordon", node]);
+        if !after.contains(&line) && !request.nodes.iter().any(uncordons) {
             after.push(line);
         }
     }
@@ -391,7 +388,7 @@ fn way(search: &Search<'_>, found: &Found<'_>, changes: &[Change], judged: &Judg
     let kubectl = &search.request.kubectl;
     let snapshot = search.clusters.base;
     let nodes = &search.request.nodes;
-    let commands = commands::commands(kubectl, snapshot, nodes, changes, judged);
+    let commands = commands::commands(search.request, snapshot, changes, judged);
     let moves = changes.iter().any(Change::moves_pods);
     let holds = !moves || (1..DRAWS).all(|draw| search.holds(changes, judged, draw));
     let document = &judged.document;

@@ -38,6 +38,9 @@ pub enum Problem {
     Returns(WorkloadKey),
 }
 
+/// A workload that goes down, and for how long.
+pub type Outage = (WorkloadKey, Length);
+
 /// What is wrong with a drain.
 #[derive(Debug, Default)]
 pub struct Problems {
@@ -63,6 +66,14 @@ impl Problems {
     /// Whether the drain finishes, and nothing goes down in it or after it.
     pub fn none(&self) -> bool {
         self.open == 0 && self.down() == (0, 0, 0)
+    }
+
+    /// The workloads that go down.
+    pub fn outages(&self) -> impl Iterator<Item = Outage> {
+        self.list.iter().filter_map(|problem| match problem {
+            Problem::Down(workload, length) => Some((workload.clone(), *length)),
+            _ => None,
+        })
     }
 
     /// Adds those of the first part of a drain.

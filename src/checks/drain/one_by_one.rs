@@ -19,7 +19,9 @@ use super::preflight::{self, Request, Wanted};
 const FUTURES: usize = 4;
 
 /// Judges the drains one after the other. A drain that does not finish for certain is the last one.
-pub fn assess(snapshot: &Snapshot, request: &Request) -> DrainPreflight {
+/// A `quick` judgement follows only one of the clusters that each drain may leave.
+pub fn assess(snapshot: &Snapshot, request: &Request, quick: bool) -> DrainPreflight {
+    let futures = if quick { 1 } else { FUTURES };
     let all = Arena::new();
     let found = install::find(snapshot, request.release.as_deref(), request.namespace.as_deref());
     let mut clusters = vec![Before::new(snapshot)];
@@ -34,8 +36,9 @@ pub fn assess(snapshot: &Snapshot, request: &Request) -> DrainPreflight {
         let mut documents = Vec::new();
         let mut after = Vec::new();
         let wanted = Wanted {
-            futures: if alone.later.is_empty() { 0 } else { FUTURES },
-            ..Wanted::default()
+            futures: if alone.later.is_empty() { 0 } else { futures },
+            brief: quick,
+            quick,
         };
         for cluster in &clusters {
             let (document, next) = preflight::judge(cluster, &found, &alone, wanted);
@@ -48,7 +51,7 @@ pub fn assess(snapshot: &Snapshot, request: &Request) -> DrainPreflight {
             None => turn,
             Some(before) => appended(before, turn),
         });
-        let after = firsts(after, FUTURES).into_iter();
+        let after = firsts(after, futures).into_iter();
         clusters =
             after.map(|(cluster, changes)| changes.make(Before::clone(cluster), &all)).collect();
         if clusters.is_empty() {

@@ -54,7 +54,7 @@ pub struct Request {
 /// Plays the drain and writes down what it does.
 pub fn assess(snapshot: &Snapshot, found: &Found<'_>, request: &Request) -> DrainPreflight {
     if request.one_by_one && request.nodes.len() > 1 {
-        return super::one_by_one::assess(snapshot, request);
+        return super::one_by_one::assess(snapshot, request, false);
     }
     judge(&Before::new(snapshot), found, request, Wanted::default()).0
 }

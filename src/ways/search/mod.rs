@@ -1,6 +1,8 @@
 //! Looks for changes with which a drain finishes, and takes as little down as possible: each is
 //! tried in the simulation.
 
+mod outages;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -13,6 +15,7 @@ use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::operators;
 use crate::report::document::{Action, DrainPreflight, EvictionRow};
+
 use crate::simulation::before::Before;
 
 use super::altered::Clusters;
@@ -27,6 +30,9 @@ const WORK: usize = 400_000;
 
 /// A small cluster counts as one with so many pods.
 const LEAST: usize = 3_000;
+
+/// A drain of more pods is large: it takes too long to simulate it again for each workload.
+const LARGE: usize = 60;
 
 /// At most so many times what seemed to have no solution is tried again after another change.
 const RETRIES: usize = 12;
@@ -71,13 +77,16 @@ pub struct Search<'a> {
     /// Changes that are impossible, and why.
     pub impossible: BTreeMap<Change, String>,
     quick: bool,
+    large: bool,
     work: usize,
 }
 
 impl<'a> Search<'a> {
     /// Begins a search.
     pub fn new(clusters: Clusters<'a>, found: &'a Found<'a>, request: &'a Request) -> Self {
+        let pods = request.nodes.iter().flat_map(|node| clusters.base.pods.seen_on(node));
         Self {
+            large: pods.count() > LARGE,
             clusters,
             request,
             found,
@@ -110,7 +119,10 @@ impl<'a> Search<'a> {
     fn solve_quickly(&mut self, changes: Vec<Change>, goal: Goal) -> Vec<Change> {
         self.quick = true;
         let changes = self.solve_one_after_the_other(changes, goal);
-        let changes = self.needed(changes, goal);
+        let mut changes = self.needed(changes, goal);
+        if self.large && goal == Goal::NothingDown {
+            changes = self.solve_outages_together(changes);
+        }
         self.quick = false;
         changes
     }
@@ -121,9 +133,7 @@ impl<'a> Search<'a> {
         let mut solved = 0;
         while let Some(now) = self.judge_as_now(&changes) {
             let matters = |problem: &&Problem| {
-                !unsolved.contains(*problem)
-                    && (goal == Goal::NothingDown
-                        || !matches!(problem, Problem::Down(..) | Problem::Returns(_)))
+                !unsolved.contains(*problem) && self.solves_singly(problem, goal)
             };
             let Some(problem) = now.problems.list.iter().find(matters).cloned() else { break };
             match self.best_against(&problem, &now, &changes, goal) {
@@ -147,6 +157,14 @@ impl<'a> Search<'a> {
         changes
     }
 
+    fn solves_singly(&self, problem: &Problem, goal: Goal) -> bool {
+        match problem {
+            Problem::Down(..) => goal == Goal::NothingDown && !self.large,
+            Problem::Returns(_) => goal == Goal::NothingDown,
+            _ => true,
+        }
+    }
+
     fn best_against(
         &mut self,
         problem: &Problem,
@@ -164,14 +182,7 @@ impl<'a> Search<'a> {
             if judged.problems.list.contains(problem) {
                 continue;
             }
-            let cost: usize = next.iter().map(Change::cost).sum();
-            let down = judged.problems.down();
-            // More replicas that push others out are none.
-            let cost = cost + 2 * judged.problems.pending;
-            let score = match goal {
-                Goal::NothingDown => (judged.problems.open, down, cost),
-                Goal::Finishes => (judged.problems.open, (cost, down.0, down.1), down.2),
-            };
+            let score = score(&next, &judged.problems, goal);
             if best.as_ref().is_none_or(|(least, _)| score < *least) {
                 best = Some((score, next));
             }
@@ -221,13 +232,18 @@ impl<'a> Search<'a> {
                 self.against_a_pod_that_stays(namespace, workload.as_ref(), budgets, now)
             }
         };
-        if self.request.nodes.len() > 1 && !self.request.one_by_one {
-            options.push(Change::OneByOne);
-        }
+        options.extend(self.more_room());
         if matches!(problem, Problem::Stays { .. }) {
             options.push(Change::LeaveTerminating);
             options.extend(last::needed_to_go(self.clusters.base, &now.document).map(Change::Last));
         }
+        options
+    }
+
+    /// The changes that leave more nodes to the replacements.
+    fn more_room(&self) -> Vec<Change> {
+        let several = self.request.nodes.len() > 1 && !self.request.one_by_one;
+        let mut options = Vec::from_iter(several.then_some(Change::OneByOne));
         let nodes = self.clusters.base.nodes.seen().iter();
         let cordoned = nodes.filter(|node| node.spec.unschedulable && node.ready());
         let names = cordoned.map(|node| &node.metadata.name);
@@ -322,8 +338,8 @@ impl<'a> Search<'a> {
         };
         let judged = match self.judge_anew(changes, 0, self.quick) {
             Ok(judged) => Some(Rc::new(judged)),
-            Err((change, why)) => {
-                self.impossible.insert(change, why);
+            Err(refused) => {
+                self.impossible.extend(refused.into_iter().take(1));
                 None
             }
         };
@@ -357,7 +373,7 @@ impl<'a> Search<'a> {
         if let Some(change @ Change::Last(workload)) =
             changes.iter().find(|change| matches!(change, Change::Last(_)))
         {
-            let refused = |why| (change.clone(), why);
+            let refused = |why| vec![(change.clone(), why)];
             let others =
                 last::all_others(before.snapshot(), &request, workload).map_err(refused)?;
             let wanted = Wanted { futures: 0, brief: true, quick };
@@ -368,7 +384,7 @@ impl<'a> Search<'a> {
             before = Before::new(self.clusters.arena.alloc(gone));
         }
         let document = match request.one_by_one && request.nodes.len() > 1 {
-            true => one_by_one::assess(before.snapshot(), &request),
+            true => one_by_one::assess(before.snapshot(), &request, quick && self.large),
             false => {
                 let wanted = Wanted { futures: 0, brief: true, quick };
                 preflight::judge(&before, self.found, &request, wanted).0
@@ -463,6 +479,16 @@ fn leave_models(request: &mut Request) {
     words.retain(|word| !word.starts_with(FLAG));
     words.push(format!("{FLAG}{selector}"));
     request.flags.pod_selector = selectors::parse(&selector).ok();
+}
+
+fn score(changes: &[Change], problems: &Problems, goal: Goal) -> Score {
+    let down = problems.down();
+    // More replicas that push others out are none.
+    let cost = changes.iter().map(Change::cost).sum::<usize>() + 2 * problems.pending;
+    match goal {
+        Goal::NothingDown => (problems.open, down, cost),
+        Goal::Finishes => (problems.open, (cost, down.0, down.1), down.2),
+    }
 }
 
 fn worse(one: &Problems, other: &Problems) -> bool {
