@@ -3,14 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::count;
-use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::kubectl::Kubectl;
 use crate::gpustack::models;
-use crate::kubernetes::selectors;
-use crate::kubernetes::workloads;
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::operators::{self, Recreation};
 use crate::report::document::{Action, EvictionRow, WorkloadLoss};
+use crate::simulation::before::Before;
 
 /// How long is waited for what moved: loading a model can take long.
 const LONGEST: &str = "--timeout=30m";
@@ -24,13 +23,13 @@ pub fn command(
     flags: &[String],
     evictions: &[EvictionRow],
     losses: &[WorkloadLoss],
-    snapshot: &Snapshot,
+    cluster: &Before<'_>,
 ) -> String {
     let mut commands = Vec::new();
     for (index, node) in nodes.iter().enumerate() {
         if let Some(before) = index.checked_sub(1) {
             let gone = evictions.iter().filter(|row| row.node == nodes[before]);
-            commands.extend(waits(kubectl, gone, losses, snapshot));
+            commands.extend(waits(kubectl, gone, losses, cluster));
         }
         let drain = ["drain", node.as_str()].into_iter().chain(flags.iter().map(String::as_str));
         commands.push(kubectl.line(drain));
@@ -53,8 +52,9 @@ pub fn waits<'r>(
     kubectl: &Kubectl,
     evictions: impl Iterator<Item = &'r EvictionRow>,
     losses: &[WorkloadLoss],
-    snapshot: &Snapshot,
+    cluster: &Before<'_>,
 ) -> Vec<String> {
+    let snapshot = cluster.snapshot();
     let mut moved: BTreeMap<&str, Moved> = BTreeMap::new();
     // A model that the drain leaves alone ends with the reboot, and comes back under its name.
     let ends = |row: &&EvictionRow| {
@@ -78,7 +78,7 @@ pub fn waits<'r>(
                 // How many of them come back may depend on where they land: the field is there
                 // while one is Ready.
                 Some(_) => READY.to_owned(),
-                None => match ready_of_some(snapshot, namespace, workload) {
+                None => match ready_of_some(cluster, namespace, workload) {
                     None => return true,
                     Some(0) => return false,
                     Some(ready) => format!("{READY}={ready}"),
@@ -159,21 +159,20 @@ fn left_of(losses: &[WorkloadLoss], namespace: &str, workload: &str) -> Option<i
 }
 
 /// How many replicas were Ready of a Deployment that was not whole: it may never be.
-fn ready_of_some(snapshot: &Snapshot, namespace: &str, workload: &str) -> Option<i64> {
-    let deployment = snapshot.deployments.find(namespace, workload.strip_prefix("deployment/")?)?;
+fn ready_of_some(cluster: &Before<'_>, namespace: &str, workload: &str) -> Option<i64> {
+    let name = workload.strip_prefix("deployment/")?;
+    let deployment = cluster.snapshot().deployments.find(namespace, name)?;
     let (status, desired) = (&deployment.status, deployment.spec.replicas.unwrap_or(1));
-    let name = &deployment.metadata.name;
-    let its = |key: workloads::WorkloadKey| key.kind == "Deployment" && key.name == *name;
-    // The selector is quicker to ask than the chain of owners.
-    let is_its = |pod: &&Pod| {
-        selectors::matches(&deployment.spec.selector, &pod.metadata.labels)
-            && workloads::key(snapshot, pod).is_some_and(its)
-    };
+    let made = cluster.of_workload(&WorkloadKey {
+        kind: "Deployment".to_owned(),
+        namespace: namespace.to_owned(),
+        name: name.to_owned(),
+    });
     // The status is of the time of reading, and steps before may have made others Ready.
-    let pods: Vec<&Pod> = snapshot.pods.seen_in(namespace).filter(is_its).collect();
+    let pods = Vec::from_iter(made.iter().flat_map(|made| &made.pods));
     let ready = match pods.is_empty() {
         true => status.ready_replicas,
-        false => count(pods.iter().filter(|pod| pod.ready()).count()),
+        false => count(pods.iter().filter(|pod| pod.ready).count()),
     };
     (status.replicas > 0 && ready < desired).then_some(ready)
 }
@@ -223,7 +222,7 @@ mod tests {
         rows[9].stands_for = Some("api-7c-1".to_owned());
         let (nodes, flags) = (["a", "b", "c"].map(str::to_owned), ["--force".to_owned()]);
         assert_eq!(
-            command(&Kubectl::default(), &nodes, &flags, &rows, &[], &cluster),
+            command(&Kubectl::default(), &nodes, &flags, &rows, &[], &Before::new(&cluster)),
             "kubectl drain a --force && kubectl uncordon a \
                 && kubectl rollout status deployment/api deployment/web statefulset/db -n app --timeout=30m \
                 && kubectl wait --for=create pod/kafka-1 -n app --timeout=30m \
@@ -256,7 +255,7 @@ mod tests {
         let losses = [loss("whole", 2), loss("half", 1), loss("none", 0)];
         let cluster = snapshot("{apiVersion: v1, kind: Node, metadata: {name: a}}");
         assert_eq!(
-            waits(&Kubectl::default(), rows.iter(), &losses, &cluster),
+            waits(&Kubectl::default(), rows.iter(), &losses, &Before::new(&cluster)),
             [
                 "kubectl wait '--for=jsonpath={.status.readyReplicas}' statefulset/half -n app \
                     --timeout=30m",

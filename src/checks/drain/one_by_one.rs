@@ -24,7 +24,8 @@ pub fn assess(snapshot: &Snapshot, request: &Request, quick: bool) -> DrainPrefl
     let futures = if quick { 1 } else { FUTURES };
     let all = Arena::new();
     let found = install::find(snapshot, request.release.as_deref(), request.namespace.as_deref());
-    let mut clusters = vec![Before::new(snapshot)];
+    let start = Before::new(snapshot);
+    let mut clusters = vec![start.clone()];
     let mut whole: Option<DrainPreflight> = None;
     let mut sure = true;
     for (index, node) in request.nodes.iter().enumerate() {
@@ -59,8 +60,7 @@ pub fn assess(snapshot: &Snapshot, request: &Request, quick: bool) -> DrainPrefl
         }
     }
     let mut document = whole.unwrap_or_else(|| {
-        preflight::judge(&Before::new(snapshot), &install::Found::None, request, Wanted::default())
-            .0
+        preflight::judge(&start, &install::Found::None, request, Wanted::default()).0
     });
     for node in &request.nodes[document.drain.per_node.len()..] {
         document.drain.per_node.push(NodeResult {
@@ -82,7 +82,7 @@ pub fn assess(snapshot: &Snapshot, request: &Request, quick: bool) -> DrainPrefl
         &request.flag_words,
         &document.evictions,
         &document.losses,
-        snapshot,
+        &start,
     );
     document
 }
