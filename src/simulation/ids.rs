@@ -26,7 +26,7 @@ ids! {
 }
 
 /// A list whose entries are found by their ids.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct List<I, T> {
     entries: Vec<T>,
     id: PhantomData<I>,

@@ -3,6 +3,7 @@
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::ops::Deref;
+use std::rc::Rc;
 
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::finding::Certainty;
@@ -27,7 +28,7 @@ pub struct FinalState<'a> {
     /// Those of each workload.
     by_workload: List<WorkloadId, Vec<ReplacementId>>,
     /// What may follow the uncordon, where somebody asked.
-    after_uncordon: OnceCell<Vec<Uncordoned>>,
+    after_uncordon: OnceCell<Rc<[Uncordoned]>>,
 }
 
 impl<'a> FinalState<'a> {
@@ -236,9 +237,16 @@ impl<'a> Trace<'a> {
     /// The ways in which a state may come to rest once the drained nodes are uncordoned: first the
     /// usual one.
     pub fn after_uncordon<'b>(&self, end: &'b FinalState<'a>) -> &'b [Uncordoned] {
+        end.after_uncordon.get_or_init(|| self.play_uncordon(end))
+    }
+
+    fn play_uncordon(&self, end: &State<'a>) -> Rc<[Uncordoned]> {
+        // In a full cluster, many orders of the scheduler end in the same state.
+        let mut same = self.final_states.iter().filter(|other| other.state == *end);
+        let known = same.find_map(|other| other.after_uncordon.get().cloned());
         // Several ends differ in what the scheduler chose already.
         let draws = if self.final_states.len() == 1 { DRAWS } else { 1 };
-        end.after_uncordon.get_or_init(|| Uncordoned::all(&self.model, end, draws))
+        known.unwrap_or_else(|| Uncordoned::all(&self.model, end, draws).into())
     }
 
     /// What follows once the drained nodes are uncordoned, at rest again.

@@ -63,6 +63,7 @@ pub struct Context<'a> {
     pub kubectl: &'a Kubectl,
     /// The flags of the drain, as words.
     pub flag_words: &'a [String],
+    after_uncordon: replacements::ReasonsAfterUncordon,
 }
 
 /// A check.

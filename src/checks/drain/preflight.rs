@@ -241,6 +241,7 @@ fn context<'a>(trace: &'a Trace<'a>, found: &'a Found<'a>, request: &'a Request)
         },
         kubectl: &request.kubectl,
         flag_words: &request.flag_words,
+        after_uncordon: Default::default(),
     }
 }
 

@@ -1,6 +1,7 @@
 //! What keeps replacements from running: `host-port-collision`, `gpu-capacity-short`,
 //! `volume-pinned`, `replacement-pending`, `replacement-not-running`.
 
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::listed;
@@ -170,6 +171,30 @@ fn refusals(trace: &Trace<'_>, end: &State<'_>, index: ReplacementId) -> Vec<Ref
             _ => None,
         })
         .collect()
+}
+
+/// Why nodes do not take Pending replacements even after the uncordon, by final state. One
+/// simulation of the uncordon answers that for all of them.
+#[derive(Debug, Default)]
+pub(super) struct ReasonsAfterUncordon(RefCell<BTreeMap<(usize, ReplacementId), Vec<NodeReason>>>);
+
+impl ReasonsAfterUncordon {
+    fn of<'a>(
+        &self,
+        trace: &Trace<'a>,
+        end: &FinalState<'a>,
+        id: ReplacementId,
+    ) -> Vec<NodeReason> {
+        let address = std::ptr::from_ref(end).addr();
+        let mut known = self.0.borrow_mut();
+        if !known.contains_key(&(address, id)) {
+            let settled = trace.uncordoned(end);
+            let pending =
+                end.replacements.ids().filter(|id| end.replacements[*id].progress.waits());
+            known.extend(pending.map(|id| ((address, id), reasons(trace, &settled, id))));
+        }
+        known.get(&(address, id)).cloned().unwrap_or_default()
+    }
 }
 
 /// Why nodes do not take a replacement that is Pending at the end of a path.
@@ -507,7 +532,7 @@ pub(super) fn pending_replacement(
     let reasons = found.map(|(end, position)| match uncordon {
         true => reasons(trace, end, position),
         // What a cordon hides is the reason then.
-        false => reasons(trace, &trace.uncordoned(end), position),
+        false => context.after_uncordon.of(trace, end, position),
     });
     let mut reasons = reasons.unwrap_or_default();
     // That the drained nodes are cordoned is no news.

@@ -196,6 +196,49 @@ pub struct State<'a> {
     pub unblocked_by_operator: BTreeSet<CandidateId>,
 }
 
+/// The placement follows from the rest.
+impl PartialEq for State<'_> {
+    fn eq(&self, other: &Self) -> bool {
+        let Self {
+            placement: _,
+            turn,
+            round,
+            fates,
+            replacements,
+            allowances,
+            workload_lows,
+            backend_lows,
+            ended,
+            others_act,
+            termination_grace,
+            order,
+            unusual,
+            preempted,
+            operators_deny,
+            judges_refuse,
+            new_templates_fail,
+            unblocked_by_operator,
+        } = self;
+        *turn == other.turn
+            && *round == other.round
+            && *fates == other.fates
+            && *replacements == other.replacements
+            && *allowances == other.allowances
+            && *workload_lows == other.workload_lows
+            && *backend_lows == other.backend_lows
+            && *ended == other.ended
+            && *others_act == other.others_act
+            && *termination_grace == other.termination_grace
+            && *order == other.order
+            && *unusual == other.unusual
+            && *preempted == other.preempted
+            && *operators_deny == other.operators_deny
+            && *judges_refuse == other.judges_refuse
+            && *new_templates_fail == other.new_templates_fail
+            && *unblocked_by_operator == other.unblocked_by_operator
+    }
+}
+
 impl<'a> State<'a> {
     /// How many of the pods that waited for a node, or were made, have one.
     pub fn placed(&self) -> usize {
