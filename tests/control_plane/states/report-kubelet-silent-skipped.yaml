@@ -9,6 +9,7 @@ place:
   Deployment/app/held: [n1]
 steps:
   - delete: [Deployment/app/web, Deployment/app/held]
+  - settle: 4                            # past the grace period and the timeout, which count in whole seconds
   - drain: {nodes: [n1], flags: [--skip-wait-for-delete-timeout=1]}
 expect:
   verdict: safe
