@@ -169,8 +169,7 @@ impl<'a> Clusters<'a> {
 
 /// The nodes that are cordoned at the same time: none where they are drained one at a time.
 pub fn cordoned_together<'r>(request: &'r Request, changes: &[Change]) -> &'r [String] {
-    let in_turn = request.one_by_one && request.nodes.len() > 1;
-    if in_turn || changes.contains(&Change::OneByOne) { &[] } else { &request.nodes }
+    if request.in_turn() || changes.contains(&Change::OneByOne) { &[] } else { &request.nodes }
 }
 
 /// The changes to do without when new pods preempt others: half of those with the highest priority,

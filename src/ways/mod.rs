@@ -196,7 +196,8 @@ fn retract_impossible(
         });
         let impossible = search.impossible.keys().any(|change| match change {
             Change::Scale(other, _) => {
-                scaled.iter().any(|(workload, _)| workload == other) && search.lacks_room(change)
+                scaled.iter().any(|(workload, _)| workload == other)
+                    && search.possible_with_room(change)
             }
             _ => false,
         });
@@ -306,7 +307,7 @@ fn without_change(
 fn ask_webhooks(way: &mut Way, drain: &Request) {
     way.certainty = Certainty::Possible;
     // Several drains in a row would each need their own.
-    if way.in_two_parts || drain.one_by_one && drain.nodes.len() > 1 {
+    if way.in_two_parts || drain.in_turn() {
         return;
     }
     (way.dry_run, way.as_it_is) = (true, false);

@@ -51,9 +51,16 @@ pub struct Request {
     pub namespace: Option<String>,
 }
 
+impl Request {
+    /// Whether several nodes are drained, each uncordoned before the next.
+    pub fn in_turn(&self) -> bool {
+        self.one_by_one && self.nodes.len() > 1
+    }
+}
+
 /// Plays the drain and writes down what it does.
 pub fn assess(snapshot: &Snapshot, found: &Found<'_>, request: &Request) -> DrainPreflight {
-    if request.one_by_one && request.nodes.len() > 1 {
+    if request.in_turn() {
         return super::one_by_one::assess(snapshot, request, false);
     }
     judge(&Before::new(snapshot), found, request, Wanted::default()).0

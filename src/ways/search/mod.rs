@@ -15,7 +15,6 @@ use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::operators;
 use crate::report::document::{Action, DrainPreflight, EvictionRow};
-
 use crate::simulation::before::Before;
 
 use super::altered::Clusters;
@@ -347,8 +346,8 @@ impl<'a> Search<'a> {
         judged
     }
 
-    /// Whether more replicas of a workload are impossible for want of a node, and of nothing else.
-    pub fn lacks_room(&self, change: &Change) -> bool {
+    /// Whether a workload could run more replicas if a node had room for them.
+    pub fn possible_with_room(&self, change: &Change) -> bool {
         let Change::Scale(workload, more) = change else { return false };
         let mut cluster = self.clusters.base.clone();
         replicas::scale(&mut cluster, &self.clusters.before, workload, *more).is_ok()
@@ -383,7 +382,7 @@ impl<'a> Search<'a> {
             first = Some((problems, document.drain_command.clone()));
             before = Before::new(self.clusters.arena.alloc(gone));
         }
-        let document = match request.one_by_one && request.nodes.len() > 1 {
+        let document = match request.in_turn() {
             true => one_by_one::assess(before.snapshot(), &request, quick && self.large),
             false => {
                 let wanted = Wanted { futures: 0, brief: true, quick };

@@ -28,7 +28,8 @@ impl Search<'_> {
 
     /// One that may not run another replica is down for a moment however much room there is.
     fn room_may_help(&self, (workload, length): &Outage) -> bool {
-        *length > Length::UntilReplaced || self.lacks_room(&Change::Scale(workload.clone(), 1))
+        *length > Length::UntilReplaced
+            || self.possible_with_room(&Change::Scale(workload.clone(), 1))
     }
 
     /// The changes with another replica of each workload that this keeps up.
