@@ -14,6 +14,7 @@ use gpustack_ha::checks::{assessed, leases, pdb, placement};
 use gpustack_ha::cluster::files;
 use gpustack_ha::cluster::kinds::Kind;
 use gpustack_ha::cluster::snapshot::Snapshot;
+use gpustack_ha::findings::drained_by::DrainedBy;
 use gpustack_ha::findings::kubectl::Kubectl;
 use gpustack_ha::gpustack::install::{self, Found};
 use gpustack_ha::kubernetes::drain::DrainFlags;
@@ -107,6 +108,7 @@ fn ask(objects: &[Value], node: &str, force: bool, withheld: &[Kind]) -> Value {
         flag_words: Vec::new(),
         one_by_one: false,
         later: Vec::new(),
+        by: DrainedBy::KUBECTL,
         accept: Vec::new(),
         kubectl: Kubectl::default(),
         release: None,

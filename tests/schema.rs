@@ -13,6 +13,7 @@ use gpustack_ha::cluster::files;
 use gpustack_ha::cluster::kinds::Kind;
 use gpustack_ha::cluster::snapshot::{NotRead, Reason, Scope, Snapshot};
 use gpustack_ha::findings::codes::Code;
+use gpustack_ha::findings::drained_by::DrainedBy;
 use gpustack_ha::gpustack::install::{self, Found};
 // The sample documents name these from the crate's root.
 use gpustack_ha::{checks, findings, report, text};
@@ -89,6 +90,7 @@ fn each(files: &[&str]) -> Value {
         flag_words: vec!["--ignore-daemonsets".to_owned()],
         one_by_one: false,
         later: Vec::new(),
+        by: DrainedBy::KUBECTL,
         accept: Vec::new(),
         kubectl: gpustack_ha::findings::kubectl::Kubectl::default(),
         release: None,

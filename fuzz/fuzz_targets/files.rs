@@ -3,6 +3,7 @@
 
 use std::path::PathBuf;
 
+use gpustack_ha::findings::drained_by::DrainedBy;
 use gpustack_ha::checks::{assessed, leases, pdb, placement};
 use gpustack_ha::checks::drain::preflight::{Request, assess};
 use gpustack_ha::cluster::files;
@@ -43,6 +44,7 @@ fuzz_target!(|bytes: &[u8]| {
     let request = Request {
         nodes,
         later: Vec::new(),
+        by: DrainedBy::KUBECTL,
         flags,
         flag_words: Vec::new(),
         one_by_one: bytes.len() % 3 == 0,

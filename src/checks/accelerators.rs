@@ -8,6 +8,7 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{APPLIED, HorizontalPodAutoscaler, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::codes::Code;
+use crate::findings::drained_by::DrainedBy;
 use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
 use crate::findings::gap::Gap;
 use crate::findings::kubectl::Kubectl;
@@ -107,6 +108,7 @@ fn users(
         flag_words: Vec::new(),
         one_by_one: false,
         later: Vec::new(),
+        by: DrainedBy::KUBECTL,
         accept: Vec::new(),
         kubectl: kubectl.clone(),
         release: None,

@@ -3,6 +3,7 @@
 
 use crate::cluster::objects::PodDisruptionBudget;
 use crate::findings::codes::Code;
+use crate::findings::drained_by::DrainedBy;
 use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
 use crate::findings::kubectl::Kubectl;
 use crate::report::words::{NAMED, some_in_words};
@@ -66,6 +67,7 @@ pub fn uncomputable(
 /// `pdb-overlap` of the budgets with these names, of which there are at least two.
 pub fn overlap(
     kubectl: &Kubectl,
+    by: DrainedBy,
     namespace: &str,
     names: &[String],
     (severity, certainty): Grade,
@@ -82,7 +84,7 @@ pub fn overlap(
         message,
     )
     .fact(format!("each selects {}", listed(pods)))
-    .so("the eviction API answers 500, whatever the PDBs allow, and kubectl drain fails")
+    .so(format!("the eviction API answers 500, whatever the PDBs allow, and {} fails", by.title))
     .fix(
         Remedy::new(format!("narrow their selectors, or delete all but PDB {}:", names[0]))
             .command(kubectl.line(delete.chain(["-n", namespace]))),

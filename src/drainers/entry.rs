@@ -1,5 +1,6 @@
 //! What is known of a drainer.
 
+use crate::findings::drained_by::{Afterwards, DrainedBy};
 use crate::kubernetes::drain::{DrainFlags, Exception};
 
 use super::marks::Mark;
@@ -225,6 +226,15 @@ impl Drainer {
     /// Whether a node that it drains does not come back with what it held.
     pub fn loses_disks(&self) -> bool {
         self.old_node != OldNode::Returns
+    }
+
+    /// How findings speak of it.
+    pub fn in_findings(&self) -> DrainedBy {
+        let afterwards = match self.old_node {
+            OldNode::Gone => Afterwards::Deleted,
+            OldNode::Wiped | OldNode::Returns => Afterwards::Returns,
+        };
+        DrainedBy { title: self.title, afterwards }
     }
 }
 

@@ -3,6 +3,7 @@
 pub mod accepted;
 pub mod changes;
 pub mod codes;
+pub mod drained_by;
 pub mod finding;
 pub mod gap;
 pub mod kubectl;

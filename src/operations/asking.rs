@@ -134,6 +134,7 @@ mod tests {
             flag_words: Vec::new(),
             one_by_one: false,
             later: Vec::new(),
+            by: DrainedBy::KUBECTL,
             accept: Vec::new(),
             kubectl: Kubectl::default(),
             release: None,

@@ -14,6 +14,7 @@ use crate::cluster::signals::Signal;
 use crate::cluster::snapshot::Snapshot;
 use crate::evidence;
 use crate::findings::accepted::Accepted;
+use crate::findings::drained_by::DrainedBy;
 use crate::findings::finding::Verdict;
 use crate::findings::kubectl;
 use crate::findings::outcome::DrainOutcome;
@@ -246,6 +247,7 @@ impl Now {
             flag_words,
             one_by_one: false,
             later: Vec::new(),
+            by: DrainedBy::KUBECTL,
             accept: args.accept.clone(),
             kubectl: kubectl::Kubectl::new(connection.repeat()),
             release: None,

@@ -14,6 +14,7 @@ use crate::cluster::live::Reader;
 use crate::cluster::objects::Lease;
 use crate::cluster::signals::Signal;
 use crate::cluster::snapshot::{Scope, Snapshot, Source};
+use crate::findings::drained_by::DrainedBy;
 use crate::findings::kubectl;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::leases::{self, HolderForm};
@@ -107,6 +108,7 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
             .to_vec(),
         one_by_one: false,
         later: Vec::new(),
+        by: DrainedBy::KUBECTL,
         accept: Vec::new(),
         kubectl: kubectl::Kubectl::new(connection.repeat()),
         release: None,

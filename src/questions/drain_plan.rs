@@ -14,6 +14,7 @@ use crate::cluster::progress::Progress;
 use crate::cluster::snapshot::Snapshot;
 use crate::drainers::Drainer;
 use crate::findings::accepted::Accepted;
+use crate::findings::drained_by::DrainedBy;
 use crate::findings::finding::{Finding, Verdict};
 use crate::gpustack::install::Found;
 use crate::report::drain_plan::DrainPlan;
@@ -196,6 +197,7 @@ impl Question for DrainPlanArgs {
             flag_words: self.drain.words(),
             one_by_one: true,
             later: Vec::new(),
+            by: DrainedBy::KUBECTL,
             accept: asked.accept.clone(),
             kubectl,
             release: self.install.release.clone(),

@@ -16,6 +16,7 @@ use crate::cluster::progress::Progress;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::drainers::Drainer;
 use crate::findings::accepted::Accepted;
+use crate::findings::drained_by::DrainedBy;
 use crate::findings::finding::{Finding, Verdict};
 use crate::gpustack::install::Found;
 use crate::report::by_namespace;
@@ -283,6 +284,7 @@ impl Question for DrainPreflightArgs {
             flag_words: self.drain.words(),
             one_by_one: self.one_by_one,
             later: Vec::new(),
+            by: DrainedBy::KUBECTL,
             accept: asked.accept.clone(),
             kubectl: asked.kubectl.clone().asking(self.question(&nodes)),
             release: self.install.release.clone(),

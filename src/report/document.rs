@@ -11,6 +11,7 @@ use crate::findings::provided::Provided;
 
 use super::control_plane::Reboot;
 use super::downtime::Downtime;
+use super::hindrance::Hindrance;
 use super::models::{MovingStep, ServedModel};
 use super::run::OtherDrainer;
 
@@ -450,7 +451,7 @@ pub struct DrainPreflight {
     /// Ways out, the best first: changes with which the drain finishes, or takes less down.
     pub ways: Vec<Way>,
     /// What makes one without downtime impossible.
-    pub no_way_out: Vec<String>,
+    pub no_way_out: Vec<Hindrance>,
     /// What those who mostly drain these nodes would do.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub other_drainers: Vec<OtherDrainer>,

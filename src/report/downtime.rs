@@ -6,6 +6,7 @@ use serde::{Serialize, Serializer};
 
 use super::document::{Span, WorkloadLoss};
 use super::words::{NAMED, agreeing, counted, some_in_words};
+use crate::findings::drained_by::{DrainedBy, THE_NODE};
 
 /// For how long something is down, the shortest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -76,31 +77,37 @@ pub struct Downtime {
 }
 
 impl Downtime {
-    /// A workload without a Ready pod.
+    /// A workload that kubectl leaves without a Ready pod.
     pub fn of(loss: &WorkloadLoss) -> Self {
+        Self::by(DrainedBy::KUBECTL, loss)
+    }
+
+    /// A workload that a drainer leaves without a Ready pod.
+    pub fn by(by: DrainedBy, loss: &WorkloadLoss) -> Self {
+        let until_back = by.until_back(THE_NODE);
         let (length, until) = match loss.after {
             Span { most: 0, .. } if loss.after_uncordon.most == 0 => {
-                (Length::ForGood, "even after you uncordon the node")
+                (Length::ForGood, by.even_when_back(THE_NODE))
             }
             Span { least: 0, .. } if loss.gated => {
-                (Length::UntilUncordoned, "until Kueue admits a replacement")
+                (Length::UntilUncordoned, "until Kueue admits a replacement".to_owned())
             }
             Span { least: 0, .. } if loss.after_uncordon.least == 0 => {
-                (Length::UntilUncordoned, "until you uncordon the node, or even longer")
+                (Length::UntilUncordoned, format!("{until_back}, or even longer"))
             }
             Span { least: 0, most: 1.. } if loss.always_down => (
                 Length::UntilUncordoned,
-                "until a replacement is Ready, at worst until you uncordon the node",
+                format!("until a replacement is Ready, at worst {until_back}"),
             ),
-            Span { least: 0, .. } => (Length::UntilUncordoned, "until you uncordon the node"),
-            _ => (Length::UntilReplaced, "until a replacement is Ready"),
+            Span { least: 0, .. } => (Length::UntilUncordoned, until_back),
+            _ => (Length::UntilReplaced, "until a replacement is Ready".to_owned()),
         };
         Self {
             length,
             what: format!("{} {} ({})", loss.kind.to_lowercase(), loss.name, loss.namespace),
             name: loss.name.clone(),
             fate: if loss.always_down { Fate::NoReadyPod } else { Fate::MayHaveNoReadyPod },
-            until: until.to_owned(),
+            until,
         }
     }
 

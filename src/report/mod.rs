@@ -18,6 +18,7 @@ pub mod evictions;
 pub mod explanation;
 mod first_lines;
 pub mod github;
+pub mod hindrance;
 pub mod html;
 pub mod leases;
 pub mod losses;

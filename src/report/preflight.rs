@@ -13,6 +13,7 @@ use super::document::{
 };
 use super::evictions;
 use super::first_lines;
+use super::hindrance::Hindrance;
 use super::losses;
 use super::models;
 use super::next_node;
@@ -118,12 +119,13 @@ fn page(doc: &DrainPreflight, detail: Detail) -> Page {
     let fix = first_lines::to_fix(doc).map(|finding| &finding.remedy);
     if wide || detail.in_full > 0 && fix.is_none_or(|fix| fix.command.is_none()) {
         // What a finding says stands there, with its own fix.
-        let new = |reason: &&String| doc.findings.iter().all(|finding| finding.message != **reason);
+        let new =
+            |reason: &&Hindrance| doc.findings.iter().all(|finding| finding.message != reason.why);
         page.section(
             "Way out",
             ways::why_not(doc.no_way_out.iter().filter(new), doc.ways.is_empty(), wide),
         );
-        said.extend(doc.no_way_out.iter().filter(new).take(2).cloned());
+        said.extend(doc.no_way_out.iter().filter(new).take(2).map(Hindrance::to_string));
     }
     let (items, rest) = entries(doc, &said, detail);
     said.extend(items.iter().flat_map(|item| item.facts.iter().chain([&item.message])).cloned());

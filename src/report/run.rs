@@ -12,6 +12,7 @@ use crate::findings::outcome::DrainOutcome;
 use super::accepted::{accepted, reminder};
 use super::document::{DrainResult, EvictionRow, Header, Span, Way, WorkloadLoss};
 use super::downtime::Downtime;
+use super::hindrance::Hindrance;
 use super::page::{self, Block, Headline, Page, Prose, RESULT, Report, TO_DO};
 use super::style::Tint;
 use super::table::{Cell, Table};
@@ -61,7 +62,7 @@ pub struct DrainerRun {
     /// What to type before it begins, and afterwards.
     pub ways: Vec<Way>,
     /// What makes a way without downtime impossible.
-    pub no_way_out: Vec<String>,
+    pub no_way_out: Vec<Hindrance>,
     /// The drainer's own settings that help.
     pub settings: Vec<SettingInfo>,
     /// Findings, worst first, without those that are info.
@@ -406,7 +407,8 @@ fn ways(doc: &DrainerRun, wide: bool) -> Vec<Block> {
         }
     }
     // What decides the answer is said above.
-    let reasons = doc.no_way_out.iter().filter(|reason| !doc.drain.why.contains(*reason));
+    let reasons =
+        doc.no_way_out.iter().filter(|reason| !doc.drain.why.contains(&reason.to_string()));
     blocks.extend(ways::why_not(reasons, doc.ways.is_empty(), wide));
     blocks
 }

@@ -10,6 +10,7 @@ use crate::text::shell::shell_quote;
 
 use super::accepted::{accepted, reminder};
 use super::document::{Header, Way};
+use super::hindrance::Hindrance;
 use super::page::{self, Block, Headline, Page, Prose, Report, TO_DO};
 use super::prometheus::{self, Metric};
 use super::style::Tint;
@@ -88,7 +89,7 @@ pub struct HeldNode {
     /// Ways out, the best first.
     pub ways: Vec<Way>,
     /// What makes one without downtime impossible.
-    pub no_way_out: Vec<String>,
+    pub no_way_out: Vec<Hindrance>,
 }
 
 /// The end of a drainer's patience.
@@ -324,7 +325,7 @@ fn way_out(node: &HeldNode, wide: bool) -> Vec<Block> {
         }
     }
     if node.ways.is_empty() && !node.no_way_out.is_empty() {
-        let reasons = node.no_way_out.join("; ");
+        let reasons = Vec::from_iter(node.no_way_out.iter().map(Hindrance::to_string)).join("; ");
         blocks.push(
             Prose::labelled(format!("No way out for {}", node.node), sentence(&reasons)).into(),
         );

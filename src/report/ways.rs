@@ -7,6 +7,7 @@ use crate::text::shell::shell_quote;
 
 use super::document::{DrainPreflight, FewerReplicas, Way};
 use super::downtime;
+use super::hindrance::Hindrance;
 use super::page::{Block, Prose};
 use super::words;
 
@@ -143,11 +144,11 @@ pub fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
 
 /// What makes a way out impossible, or one without downtime.
 pub fn why_not<'a>(
-    reasons: impl Iterator<Item = &'a String>,
+    reasons: impl Iterator<Item = &'a Hindrance>,
     no_way: bool,
     wide: bool,
 ) -> Vec<Block> {
-    let reasons = if wide { reasons.cloned().collect() } else { by_cause(reasons) };
+    let reasons = if wide { reasons.cloned().collect() } else { Hindrance::grouped(reasons) };
     if reasons.is_empty() {
         return Vec::new();
     }
@@ -157,7 +158,10 @@ pub fn why_not<'a>(
         "What prevents a drain without downtime:"
     };
     let shown = if wide { reasons.len() } else { 2 };
-    let lines = reasons.iter().take(shown).map(|reason| words::sentence(&words::opening(reason)));
+    let lines = reasons
+        .iter()
+        .take(shown)
+        .map(|reason| words::sentence(&words::opening(&reason.to_string())));
     let more = reasons.len().checked_sub(shown).filter(|more| *more > 0);
     let more = more.map(|more| format!("{more} more: -o wide shows each."));
     let lines = lines.chain(more).map(|line| Prose::text(line).deeper(1).into());
@@ -178,23 +182,6 @@ pub fn goes_down(way: &Way, wide: bool) -> impl Iterator<Item = Block> {
         .iter()
         .filter(move |_| wide)
         .map(|down| Prose::text(format!("{down}.")).deeper(1).into())
-}
-
-/// What holds for several workloads, once.
-fn by_cause<'a>(reasons: impl Iterator<Item = &'a String>) -> Vec<String> {
-    let mut groups: Vec<(&str, Vec<String>)> = Vec::new();
-    for reason in reasons {
-        let (of, why) = reason.split_once(": ").unwrap_or(("", reason));
-        match groups.iter_mut().find(|(known, _)| *known == why) {
-            Some((_, all)) => all.push(of.to_owned()),
-            None => groups.push((why, vec![of.to_owned()])),
-        }
-    }
-    let line = |(why, of): (&str, Vec<String>)| match of.iter().all(String::is_empty) {
-        true => why.to_owned(),
-        false => format!("{}: {why}", words::some_in_words(&of, 2)),
-    };
-    groups.into_iter().map(line).collect()
 }
 
 /// A command to paste, without a label.

@@ -155,6 +155,7 @@ impl<'a> Run<'a> {
             flags,
             flag_words: words.map(str::to_owned).to_vec(),
             one_by_one: false,
+            by: asked.drainer.in_findings(),
             ..asked.request.clone()
         };
         let mut run = Self {

@@ -17,7 +17,6 @@ use crate::findings::provided::Provided;
 use crate::gpustack::install::Found;
 use crate::kubernetes::drain;
 use crate::report::document::{DrainResult, EvictionRow, Header, NodeResult, Span};
-use crate::report::downtime::Downtime;
 use crate::report::run::{DrainerInfo, DrainerRun, ForcedPod, RunStep, SettingInfo};
 use crate::simulation::before::Before;
 use crate::simulation::successor::first_name;
@@ -76,7 +75,7 @@ pub(super) fn document(
             finding.severity > Severity::Info && finding.code != Code::EvictionBypassesBudget
         };
         findings.extend(
-            turn.document.findings.iter().filter(counts).map(|finding| reworded(asked, finding)),
+            turn.document.findings.iter().filter(counts).map(|finding| advised(asked, finding)),
         );
         not_assessed.extend(turn.document.not_assessed.iter().cloned());
         open.extend(turn.document.header.provided.clone());
@@ -132,7 +131,7 @@ pub(super) fn document(
         whole_pool: whole_pool(asked, end.snapshot),
         pending,
         more_nodes,
-        steps: turns.iter().map(|turn| step(asked, turn)).collect(),
+        steps: turns.iter().map(step).collect(),
         losses: turns.iter().flat_map(|turn| turn.document.losses.clone()).collect(),
         // A setting that passes budgets would cost more data.
         settings: match first.filter(|_| held && lost.is_empty()) {
@@ -160,7 +159,7 @@ fn with_open(drainer: &Drainer, mut header: Header) -> Header {
     header
 }
 
-fn step(asked: &Asked<'_>, turn: &Turn) -> RunStep {
+fn step(turn: &Turn) -> RunStep {
     let drain = &turn.document.drain;
     RunStep {
         nodes: turn.nodes.clone(),
@@ -170,7 +169,7 @@ fn step(asked: &Asked<'_>, turn: &Turn) -> RunStep {
         evictions: turn.document.gone().count(),
         forced: turn.forced.len(),
         pending_pods: turn.document.after.pending_pods,
-        downtime: turn.downtime.iter().map(|down| down_until(asked, down)).collect(),
+        downtime: turn.downtime.clone(),
     }
 }
 
@@ -332,39 +331,13 @@ fn forced(drainer: &Drainer, pod: &ForcedPod) -> Finding {
         .so(format!("{} does not wait any longer, and goes on", drainer.title))
 }
 
-/// What is said of a drain by kubectl, said of the drainer: nobody uncordons a node after it.
-fn reworded(asked: &Asked<'_>, finding: &Finding) -> Finding {
-    let reword =
-        |text: &str| not_uncordoned(asked, text).replace("kubectl drain", asked.drainer.title);
+/// The finding without advice that needs the node, if the drainer deletes it.
+fn advised(asked: &Asked<'_>, finding: &Finding) -> Finding {
     let mut finding = finding.clone();
-    finding.message = reword(&finding.message);
-    finding.consequence = reword(&finding.consequence);
-    finding.evidence = finding.evidence.iter().map(|text| reword(text)).collect();
     if asked.drainer.old_node == OldNode::Gone && finding.remedy.helps == Helps::After {
         finding.remedy = Remedy::new("add or free a node that can run it");
     }
     finding
-}
-
-fn down_until(asked: &Asked<'_>, down: &Downtime) -> Downtime {
-    Downtime { until: not_uncordoned(asked, &down.until), ..down.clone() }
-}
-
-/// The text with what comes after the run in place of an uncordon.
-fn not_uncordoned(asked: &Asked<'_>, text: &str) -> String {
-    let nodes = asked.request.nodes.iter().map(String::as_str);
-    let mut text = text.to_owned();
-    for node in nodes.chain(["the nodes", "the node"]) {
-        let (until, even_after) = match asked.drainer.old_node {
-            OldNode::Gone => ("until another node takes it".to_owned(), "afterwards".to_owned()),
-            _ => (format!("until {node} is back"), format!("even when {node} is back")),
-        };
-        text = text
-            .replace(&format!("until you uncordon {node}"), &until)
-            .replace(&format!(", even after you uncordon {node}"), &format!(" {even_after}"))
-            .replace(&format!("even after you uncordon {node}"), &even_after);
-    }
-    text
 }
 
 /// The pods that find no node in the end, and how many nodes more they need, if that helps.

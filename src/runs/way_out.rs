@@ -11,6 +11,7 @@ use crate::gpustack::install::Found;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::eviction;
 use crate::report::document::Way;
+use crate::report::hindrance::Hindrance;
 use crate::report::run::DrainerRun;
 use crate::ways::{self, what_if};
 
@@ -72,17 +73,15 @@ impl Tried {
         mut self,
         found: &Found<'_>,
         asked: &Asked<'_>,
-    ) -> Result<Self, Vec<String>> {
+    ) -> Result<Self, Vec<Hindrance>> {
         for _ in 0..TRIES {
             let stops = stops_at(&self.run, &self.cluster);
             if stops.is_empty() {
                 return Ok(self);
             }
             if stops.len() > MOST {
-                let stops = stops.len();
-                return Err(vec![format!(
-                    "{stops} nodes stop it: ask about fewer nodes at a time"
-                )]);
+                let why = format!("{} nodes stop it: ask about fewer nodes at a time", stops.len());
+                return Err(vec![why.into()]);
             }
             let lines = self.before.len();
             for node in stops {
@@ -94,7 +93,7 @@ impl Tried {
             }
             if self.before.len() == lines {
                 // Each node drains alone: what the run itself leaves behind stops it.
-                return Err(vec![self.run.drain.why]);
+                return Err(vec![self.run.drain.why.into()]);
             }
             self.run = super::assess(&self.cluster, found, &Asked { brief: true, ..*asked });
         }
@@ -102,7 +101,7 @@ impl Tried {
     }
 
     /// With what keeps workloads from going down, where that helps; and why others go down.
-    fn with_less_downtime(self, found: &Found<'_>, asked: &Asked<'_>) -> (Self, Vec<String>) {
+    fn with_less_downtime(self, found: &Found<'_>, asked: &Asked<'_>) -> (Self, Vec<Hindrance>) {
         let steps = self.run.steps.iter().filter(|step| !step.downtime.is_empty());
         let nodes: Vec<&String> = steps.flat_map(|step| &step.nodes).collect();
         let mut reasons = Vec::new();
@@ -128,21 +127,22 @@ impl Tried {
     }
 
     /// Adds the commands of a way, and makes its changes.
-    fn change(&mut self, way: Way) -> Result<(), Vec<String>> {
+    fn change(&mut self, way: Way) -> Result<(), Vec<Hindrance>> {
         extended(&mut self.steps, way.steps);
         let before = extended(&mut self.before, way.before);
         // What was changed last is put back first.
         let mut after = way.after;
         extended(&mut after, std::mem::take(&mut self.after));
         self.after = after;
-        self.cluster = what_if::changed(self.cluster.clone(), &before).map_err(|why| vec![why])?;
+        self.cluster =
+            what_if::changed(self.cluster.clone(), &before).map_err(|why| vec![why.into()])?;
         Ok(())
     }
 }
 
 /// Adds the lines that are not there yet, and gives them.
-fn extended(lines: &mut Vec<String>, more: Vec<String>) -> Vec<String> {
-    let new: Vec<String> = more.into_iter().filter(|line| !lines.contains(line)).collect();
+fn extended<T: Clone + PartialEq>(lines: &mut Vec<T>, more: Vec<T>) -> Vec<T> {
+    let new: Vec<T> = more.into_iter().filter(|line| !lines.contains(line)).collect();
     lines.extend(new.iter().cloned());
     new
 }
@@ -172,7 +172,7 @@ enum Past {
     /// With these changes.
     Way(Box<Way>),
     /// Not at all, for these reasons.
-    Blocked(Vec<String>),
+    Blocked(Vec<Hindrance>),
 }
 
 /// The changes with which the pods of a node go, without its cordon.
@@ -198,6 +198,7 @@ fn alone(node: &str, asked: &Asked<'_>) -> Request {
         nodes: vec![node.to_owned()],
         flags: DrainFlags { timeout: None, ..asked.drainer.flags() },
         one_by_one: false,
+        by: asked.drainer.in_findings(),
         ..asked.request.clone()
     }
 }

@@ -84,7 +84,7 @@ pub fn add(
             // Nothing that is tried here helps against what is left.
             let worst = Finding::deciding(&document.findings);
             let worst = worst.filter(|finding| finding.severity == Severity::Unsafe);
-            document.no_way_out.extend(worst.map(|finding| finding.message.clone()));
+            document.no_way_out.extend(worst.map(|finding| finding.message.clone().into()));
         }
         return None;
     }
@@ -150,10 +150,8 @@ fn search_ways(
         // More replicas that leave others without a node are no way out.
         let crowds = now.open == 0 && crowds_out(document, &judged, &changes);
         if crowds {
-            document.no_way_out = vec![
-                "Additional replicas would use the capacity that other evicted pods need"
-                    .to_owned(),
-            ];
+            let why = "Additional replicas would use the capacity that other evicted pods need";
+            document.no_way_out = vec![why.to_owned().into()];
         }
         let mut down = judged.problems.downtime.iter();
         let breaks = down.any(Downtime::breaks_the_cluster);

@@ -3,6 +3,7 @@
 use crate::checks::drain::preflight::Request;
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::codes::Code;
+use crate::findings::drained_by::{DrainedBy, THE_NODE};
 use crate::findings::finding::{Certainty, Finding, ObjectRef};
 use crate::findings::outcome::DrainOutcome;
 use crate::gpustack::models;
@@ -122,7 +123,7 @@ pub fn of(document: &DrainPreflight, snapshot: &Snapshot, request: &Request) -> 
     }
     for loss in &document.losses {
         if loss.lowest == 0 || loss.after.least == 0 {
-            let mut down = Downtime::of(loss);
+            let mut down = Downtime::by(request.by, loss);
             if let Some(row) = left.iter().find(|row| takes_the_name(row, snapshot, loss)) {
                 down.until = format!("while {} stays Terminating", row.pod);
                 left.retain(|row| !takes_the_name(row, snapshot, loss));
@@ -141,7 +142,7 @@ pub fn of(document: &DrainPreflight, snapshot: &Snapshot, request: &Request) -> 
         let namespace = namespace.unwrap_or_default();
         problems.list.push(Problem::Returns(WorkloadKey { kind, namespace, name }));
     }
-    problems.downtime.extend(document.unserved.iter().filter_map(unserved));
+    problems.downtime.extend(document.unserved.iter().filter_map(|row| unserved(row, request.by)));
     let drain = &document.drain;
     let finishes = drain.outcome == DrainOutcome::Finishes && drain.certainty == Certainty::Certain;
     if !finishes && request.flags.timeout.is_some() {
@@ -247,7 +248,7 @@ pub fn of_model(model: &str, until: String) -> Downtime {
     }
 }
 
-fn unserved(row: &UnservedRow) -> Option<Downtime> {
+fn unserved(row: &UnservedRow, by: DrainedBy) -> Option<Downtime> {
     let kind = match row.what {
         ServedKind::Service => return None,
         ServedKind::Webhook => "webhook",
@@ -256,9 +257,11 @@ fn unserved(row: &UnservedRow) -> Option<Downtime> {
     };
     let (length, until) = match row.until {
         Until::Already => return None,
-        Until::ReplacementReady => (Length::UntilReplaced, "until a replacement is Ready"),
-        Until::Uncordon => (Length::UntilUncordoned, "until you uncordon the node"),
-        Until::Never => (Length::ForGood, "until you fix it"),
+        Until::ReplacementReady => {
+            (Length::UntilReplaced, "until a replacement is Ready".to_owned())
+        }
+        Until::Uncordon => (Length::UntilUncordoned, by.until_back(THE_NODE)),
+        Until::Never => (Length::ForGood, "until you fix it".to_owned()),
     };
     let webhook = format!("{kind} {}", row.name);
     let (what, name, fate) = match &row.no_new_pods {
@@ -269,5 +272,5 @@ fn unserved(row: &UnservedRow) -> Option<Downtime> {
         ),
         None => (webhook.clone(), webhook, Fate::NoEndpoint),
     };
-    Some(Downtime { length, what, name, fate, until: until.to_owned() })
+    Some(Downtime { length, what, name, fate, until })
 }

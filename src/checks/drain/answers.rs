@@ -60,8 +60,8 @@ pub fn denied_evictions(context: &Context<'_>) -> Vec<Finding> {
                 context.waits()
             ),
             Certainty::Certain => format!(
-                "kubectl drain ends with an error, and {node} stays cordoned with these \
-                    pods"
+                "{} ends with an error, and {node} stays cordoned with these pods",
+                context.by.title
             ),
         })
         .fix(Remedy::new(

@@ -369,8 +369,15 @@ pub fn overlapping(context: &Context<'_>) -> Vec<Finding> {
         let first = &trace.model.candidates[candidates[0]];
         let (namespace, node) = (&first.pod.metadata.namespace, trace.model.node_of(first));
         found.push(
-            budgets::overlap(context.kubectl, namespace, &names, (severity, certainty), &pods)
-                .on(node),
+            budgets::overlap(
+                context.kubectl,
+                context.by,
+                namespace,
+                &names,
+                (severity, certainty),
+                &pods,
+            )
+            .on(node),
         );
     }
     found

@@ -39,8 +39,10 @@ pub fn judged_evictions(context: &Context<'_>) -> Vec<Finding> {
         )
         .on(node)
         .shown_by(vec!["its rules name pods/eviction, and it has a ready endpoint".to_owned()])
-        .so("kubectl drain retries every 5 s after a 429, and fails after any other \
-            rejection")
+        .so(format!(
+            "{} retries every 5 s after a 429, and fails after any other rejection",
+            context.by.title
+        ))
         .fix(
             Remedy::new(
                 "see whether this dry run passes, which evicts nothing. If so, drain without \

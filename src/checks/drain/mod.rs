@@ -29,6 +29,7 @@ mod rows;
 pub mod serving;
 pub mod stuck;
 mod unanswered;
+mod unschedulable;
 pub mod volumes;
 mod worker_label;
 pub mod workloads;
@@ -38,6 +39,7 @@ use std::time::Duration;
 use crate::checks::{at_least, autoscaler};
 use crate::cluster::objects::RELEASE;
 use crate::cluster::snapshot::Snapshot;
+use crate::findings::drained_by::DrainedBy;
 use crate::findings::finding::{Finding, Remedy};
 use crate::findings::kubectl::Kubectl;
 use crate::gpustack::components::ComponentId;
@@ -63,7 +65,8 @@ pub struct Context<'a> {
     pub kubectl: &'a Kubectl,
     /// The flags of the drain, as words.
     pub flag_words: &'a [String],
-    after_uncordon: replacements::ReasonsAfterUncordon,
+    pub by: DrainedBy,
+    after_uncordon: unschedulable::ReasonsAfterUncordon,
 }
 
 /// A check.
@@ -114,19 +117,23 @@ impl Context<'_> {
         self.install?.component_of(namespace, name)
     }
 
+    /// The names of the drained nodes, in their order.
+    fn drained(&self) -> Vec<&str> {
+        let model = &self.trace.model;
+        (0..model.nodes.len()).map(|turn| model.node_name(turn)).collect()
+    }
+
     /// The command line of the drain.
     pub fn drain_line(&self) -> String {
-        let nodes = (0..self.trace.model.nodes.len())
-            .map(|turn| self.trace.model.node_name(turn).to_owned());
-        let words = std::iter::once("drain".to_owned()).chain(nodes);
-        self.kubectl.line(words.chain(self.flag_words.iter().cloned()))
+        let words = std::iter::once("drain").chain(self.drained());
+        self.kubectl.line(words.chain(self.flag_words.iter().map(String::as_str)))
     }
 
     /// How long kubectl waits for what does not end.
     fn waits(&self) -> String {
         match self.trace.model.flags.timeout {
-            None => "kubectl drain retries until you stop it".to_owned(),
-            Some(timeout) => format!("kubectl drain stops after {}", rounded(timeout)),
+            None => format!("{} retries until you stop it", self.by.title),
+            Some(timeout) => format!("{} stops after {}", self.by.title, rounded(timeout)),
         }
     }
 

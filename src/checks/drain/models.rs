@@ -109,7 +109,7 @@ fn waiting(context: &Context<'_>, node: &str, rows: &[&ServedModel]) -> Option<F
         if alone { Severity::Unsafe } else { Severity::AtRisk },
         Certainty::Certain,
         object("Node", "", node),
-        format!("{} stays Pending until you uncordon {node}", names(rows)),
+        format!("{} stays Pending {}", names(rows), context.by.until_back(&[node])),
     )
     .on(node)
     .shown_by(rows.iter().map(|row| row.told()).collect())

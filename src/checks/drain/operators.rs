@@ -151,8 +151,10 @@ fn refusing_webhook(context: &Context<'_>, pods: &[CandidateId]) -> Option<Findi
             format!("if the pod cannot be moved, {}, and {node} stays cordoned", context.waits());
         item.remedy = step.map(|step| remedy(context.kubectl, step)).unwrap_or_default();
     } else {
-        item.consequence =
-            format!("kubectl drain fails immediately, and {node} stays cordoned with these pods");
+        item.consequence = format!(
+            "{} fails immediately, and {node} stays cordoned with these pods",
+            context.by.title
+        );
         item.remedy.text =
             "drain, and if that fails, drain again once the pod runs on another node:".to_owned();
         item.remedy.command = Some(context.drain_line());

@@ -305,7 +305,10 @@ pub fn late(context: &Context<'_>) -> Vec<Finding> {
             "{} has a grace period of {seconds} s",
             pod_name(&trace.model.candidates[slowest])
         )])
-        .so(format!("kubectl drain fails, though its pods are evicted. {node} stays cordoned"))
+        .so(format!(
+            "{} fails, though its pods are evicted. {node} stays cordoned",
+            context.by.title
+        ))
         .fix(Remedy::new(format!(
             "give --timeout more than {seconds} s, and 5 s more for each further \
                 round"

@@ -7,6 +7,7 @@ use crate::checks::assessed::{Told, header, sort, unknowns};
 use crate::checks::{control_plane, object};
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::accepted::Accepted;
+use crate::findings::drained_by::DrainedBy;
 use crate::findings::finding::{Certainty, Finding, NotAssessed, Verdict};
 use crate::findings::gap::Gap;
 use crate::findings::kubectl::Kubectl;
@@ -41,6 +42,7 @@ pub struct Request {
     pub one_by_one: bool,
     /// Nodes that are drained afterwards, in that order.
     pub later: Vec<String>,
+    pub by: DrainedBy,
     /// Accepted findings.
     pub accept: Vec<Accepted>,
     /// How the user reaches the cluster.
@@ -248,6 +250,7 @@ fn context<'a>(trace: &'a Trace<'a>, found: &'a Found<'a>, request: &'a Request)
         },
         kubectl: &request.kubectl,
         flag_words: &request.flag_words,
+        by: request.by,
         after_uncordon: Default::default(),
     }
 }

@@ -1,19 +1,18 @@
 //! What keeps replacements from running: `host-port-collision`, `gpu-capacity-short`,
 //! `volume-pinned`, `replacement-pending`, `replacement-not-running`.
 
-use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::listed;
 use crate::cluster::objects::Pod;
 use crate::findings::codes::Code;
+use crate::findings::drained_by::THE_NODE;
 use crate::findings::finding::{Remedy, Severity};
 use crate::gpustack::accelerators::is_accelerator;
-use crate::kubernetes::scheduling::{self, Decision, NodeSet, Refusal};
+use crate::kubernetes::scheduling::{NodeSet, Refusal};
 use crate::kubernetes::workloads::{Owner, WorkloadKey, stateful_set};
-use crate::report::document::NodeReason;
 use crate::report::words::{capital, some_in_words};
-use crate::simulation::ids::{ControllerId, ReplacementId, WorkloadId};
+use crate::simulation::ids::{ControllerId, WorkloadId};
 use crate::simulation::model::{Controller, Workload};
 use crate::simulation::state::{Progress, Replacement, Retry, State, TerminationGrace};
 use crate::simulation::trace::{FinalState, Outcomes, Trace};
@@ -21,6 +20,7 @@ use crate::simulation::uncordoned::AfterUncordon;
 
 use super::causes::Applies;
 use super::unanswered::Unanswered;
+use super::unschedulable::{reasons, refusals};
 use super::{Context, losses, volumes, worker_label, workloads};
 
 pub(super) fn collision(
@@ -151,112 +151,6 @@ pub(super) fn not_running(
     }
 }
 
-/// What the filters say against nodes for a replacement that is Pending at the end of a path;
-/// nothing where it is not them that keep it.
-fn refusals(trace: &Trace<'_>, end: &State<'_>, index: ReplacementId) -> Vec<Refusal> {
-    let replacement = &end.replacements[index];
-    let Some(incoming) = end.incoming(&trace.model, index) else {
-        return Vec::new();
-    };
-    if replacement.progress != Progress::Pending
-        || replacement.retry == Retry::Waits
-        || !end.admits(&trace.model, &trace.model.controllers[replacement.controller].start.binding)
-    {
-        return Vec::new();
-    }
-    let decisions = scheduling::decide_all(&end.placement, &incoming).into_keys();
-    decisions
-        .filter_map(|decision| match decision {
-            Decision::Refused(refusal) => Some(refusal),
-            _ => None,
-        })
-        .collect()
-}
-
-/// Why nodes do not take Pending replacements even after the uncordon, by final state. One
-/// simulation of the uncordon answers that for all of them.
-#[derive(Debug, Default)]
-pub(super) struct ReasonsAfterUncordon(RefCell<BTreeMap<(usize, ReplacementId), Vec<NodeReason>>>);
-
-impl ReasonsAfterUncordon {
-    fn of<'a>(
-        &self,
-        trace: &Trace<'a>,
-        end: &FinalState<'a>,
-        id: ReplacementId,
-    ) -> Vec<NodeReason> {
-        let address = std::ptr::from_ref(end).addr();
-        let mut known = self.0.borrow_mut();
-        if !known.contains_key(&(address, id)) {
-            let settled = trace.uncordoned(end);
-            let pending =
-                end.replacements.ids().filter(|id| end.replacements[*id].progress.waits());
-            known.extend(pending.map(|id| ((address, id), reasons(trace, &settled, id))));
-        }
-        known.get(&(address, id)).cloned().unwrap_or_default()
-    }
-}
-
-/// Why nodes do not take a replacement that is Pending at the end of a path.
-pub fn reasons(trace: &Trace<'_>, end: &State<'_>, index: ReplacementId) -> Vec<NodeReason> {
-    let Some(incoming) = end.incoming(&trace.model, index) else {
-        return Vec::new();
-    };
-    let binding = &trace.model.controllers[end.replacements[index].controller].start.binding;
-    if !end.admits(&trace.model, binding) {
-        let down: Vec<String> = end
-            .unanswered(&trace.model, binding)
-            .map(|hook| hook.configured.webhook.name.clone())
-            .collect();
-        let nodes: Vec<String> = end.placement.nodes().map(|node| node.name().to_owned()).collect();
-        return vec![NodeReason {
-            reason: format!(
-                "webhook {} rejects its binding while it has no ready endpoint",
-                listed(&down)
-            ),
-            count: nodes.len(),
-            nodes,
-        }];
-    }
-    if end.replacements[index].retry == Retry::Waits {
-        let nodes: Vec<String> = end.placement.nodes().map(|node| node.name().to_owned()).collect();
-        return vec![NodeReason {
-            reason: "its affinity matched only Terminating pods, and the scheduler retries \
-                within 5 minutes"
-                .to_owned(),
-            count: nodes.len(),
-            nodes,
-        }];
-    }
-    if let Progress::Nominated { node } = end.replacements[index].progress {
-        return vec![NodeReason {
-            reason: "the pods that it preempts do not end".to_owned(),
-            count: 1,
-            nodes: vec![end.placement.node(node).name().to_owned()],
-        }];
-    }
-    let mut reasons: Vec<NodeReason> = scheduling::decide_all(&end.placement, &incoming)
-        .into_iter()
-        .filter_map(|(decision, nodes)| {
-            let reason = match decision {
-                Decision::Fits => return None,
-                Decision::Refused(refusal) => refusal.words,
-                Decision::Unknown(why) => format!("not known: {why}"),
-            };
-            Some(NodeReason {
-                reason,
-                count: nodes.len(),
-                nodes: nodes
-                    .iter()
-                    .map(|node| end.placement.node(node).name().to_owned())
-                    .collect(),
-            })
-        })
-        .collect();
-    reasons.sort_by(|a, b| b.count.cmp(&a.count).then_with(|| a.reason.cmp(&b.reason)));
-    reasons
-}
-
 const OUT_OF_ORDER: &str =
     "the StatefulSet waits for a pod with a lower ordinal to be Ready (OrderedReady)";
 
@@ -335,7 +229,11 @@ pub(super) fn not_created(
             &format!(
                 "{} created {}{cause}",
                 if outcomes == Outcomes::Always { "is not" } else { "may not be" },
-                if for_good { "until you fix the cause" } else { "until you uncordon the node" }
+                if for_good {
+                    "until you fix the cause".to_owned()
+                } else {
+                    context.by.until_back(THE_NODE)
+                }
             ),
         ),
         remedy: match (repaired, raised) {
@@ -548,19 +446,20 @@ pub(super) fn pending_replacement(
     let pinned = !accelerator && refusals.iter().any(Refusal::for_volume);
     let nodes = uncordoned(trace);
     let after = losses::after_uncordon(trace, index).least;
+    let until_back = context.by.until_back(&context.drained());
     let until = match back {
         _ if flush => "for up to 5 minutes".to_owned(),
         // Others that wait may take its place.
         _ if best == Back::All && back < best => {
-            format!("until you uncordon {nodes}, or even longer")
+            format!("{until_back}, or even longer")
         }
-        Back::All => format!("until you uncordon {nodes}"),
+        Back::All => until_back,
         Back::Partly
             if entry.key.kind != "Job" && workloads::left_ready(trace, index).least < after =>
         {
-            format!("until you uncordon {nodes}, and {after} after that")
+            format!("{until_back}, and {after} after that")
         }
-        Back::Partly | Back::No => format!("even after you uncordon {nodes}"),
+        Back::Partly | Back::No => context.by.even_when_back(&context.drained()),
     };
     let another_node = format!("add or free a node that can run {}", entry.key.name);
     let mut applies = Applies {
@@ -590,8 +489,7 @@ pub(super) fn pending_replacement(
         } else if !uncordon && rolls_out(context, index) {
             undo_rollout(context, &entry.key)
         } else if uncordon {
-            let names = (0..trace.model.nodes.len()).map(|turn| trace.model.node_name(turn));
-            let words = std::iter::once("uncordon").chain(names);
+            let words = std::iter::once("uncordon").chain(context.drained());
             Remedy::new(format!("uncordon {nodes} before you drain the next node:"))
                 .command(context.kubectl.line(words))
                 .later()

@@ -18,6 +18,7 @@ use crate::simulation::successor::stands_for;
 use crate::simulation::trace::{FinalState, Trace};
 
 use super::replacements;
+use super::unschedulable;
 
 /// The names of nodes: most replacements may go to the same.
 type Names = HashMap<NodeSet, Shared<Vec<String>>>;
@@ -256,7 +257,7 @@ fn worst_of(replacing: &[(ReplacementId, ReplacementOutcome)]) -> ReplacementOut
 fn reasons(trace: &Trace<'_>, end: &State<'_>, id: ReplacementId) -> Vec<NodeReason> {
     let replacement = &end.replacements[id];
     match replacement.progress {
-        Progress::Pending | Progress::Nominated { .. } => replacements::reasons(trace, end, id),
+        Progress::Pending | Progress::Nominated { .. } => unschedulable::reasons(trace, end, id),
         Progress::NotCreated => replacements::not_created_reasons(
             trace,
             trace.model.controllers[replacement.controller].workload,

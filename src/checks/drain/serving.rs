@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::checks::{count, finding, first_request, graded, listed, object};
 use crate::cluster::objects::{PodSpec, Webhook};
 use crate::findings::codes::Code;
+use crate::findings::drained_by::THE_NODE;
 use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
 use crate::gpustack::install::{is_kueue_or_worker_service, is_worker_configuration};
 use crate::kubernetes::admission::{self, Called, Operation, Request};
@@ -165,12 +166,12 @@ fn severity(loss: &Loss, briefly: bool) -> (Severity, Certainty) {
     }
 }
 
-fn when(loss: &Loss) -> &'static str {
+fn when(context: &Context<'_>, loss: &Loss) -> String {
     match loss.until {
-        Until::Already => "before the drain either",
-        Until::ReplacementReady => "until a replacement is Ready",
-        Until::Uncordon => "until you uncordon the node",
-        Until::Never => "until you fix it",
+        Until::Already => "before the drain either".to_owned(),
+        Until::ReplacementReady => "until a replacement is Ready".to_owned(),
+        Until::Uncordon => context.by.until_back(THE_NODE),
+        Until::Never => "until you fix it".to_owned(),
     }
 }
 
@@ -354,11 +355,11 @@ fn unserved_webhooks(
             Some(place) => {
                 format!(
                     "{rejects} new pods{place} {}. {} until then",
-                    when(loss),
+                    when(context, loss),
                     opening(&webhooks)
                 )
             }
-            None => format!("{webhooks} {}", when(loss)),
+            None => format!("{webhooks} {}", when(context, loss)),
         },
     )
     .shown_by(endpoints(context, backend))
@@ -592,7 +593,7 @@ fn lost(
             "{what} {} {} no ready endpoint {}",
             listed(names),
             verb(loss, several),
-            when(loss)
+            when(context, loss)
         ),
     )
     .shown_by(endpoints(context, backend))
@@ -620,7 +621,7 @@ pub fn services(context: &Context<'_>) -> Vec<Finding> {
                 "Service {} {} no ready endpoint {}",
                 entry.name,
                 verb(&loss, false),
-                when(&loss)
+                when(context, &loss)
             ),
         )
         .shown_by(endpoints(context, backend))

@@ -10,6 +10,7 @@ use crate::cluster::objects::{Node, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::drainers::{self, Drainer, End, Hold};
 use crate::findings::codes::Code;
+use crate::findings::drained_by::DrainedBy;
 use crate::findings::finding::{
     Certainty, Finding, NotAssessed, ObjectRef, Remedy, Severity, Verdict,
 };
@@ -100,6 +101,7 @@ fn request(node: &Node, hold: &Hold, asked: &Asked) -> Request {
         flag_words,
         one_by_one: false,
         later: Vec::new(),
+        by: DrainedBy::KUBECTL,
         accept: Vec::new(),
         kubectl: asked.kubectl.clone(),
         release: None,

@@ -5,6 +5,7 @@
 //! against new pods, too.
 
 use crate::cluster::objects::{DaemonSet, StringMap};
+use crate::findings::drained_by::THE_NODE;
 use crate::findings::finding::Remedy;
 use crate::gpustack::components::COMPONENT;
 use crate::gpustack::models;
@@ -49,10 +50,16 @@ pub(super) fn explain(
     });
     let until = match taken {
         Some(node) => {
-            format!("even after you uncordon the node: GPUStack's worker takes {node} before it")
+            format!(
+                "{}: GPUStack's worker takes {node} before it",
+                context.by.even_when_back(THE_NODE)
+            )
         }
         None => {
-            "until you uncordon the node, as GPUStack's workers keep it off their nodes".to_owned()
+            format!(
+                "{}, as GPUStack's workers keep it off their nodes",
+                context.by.until_back(THE_NODE)
+            )
         }
     };
     applies.message = format!("a replacement of {name} stays Pending {until}");

@@ -10,6 +10,7 @@ use crate::checks::{at_least, count, listed, one_at_a_time};
 use crate::cluster::objects::{IntOrPercent, Pod};
 use crate::cluster::snapshot::NotRead;
 use crate::findings::codes::Code;
+use crate::findings::drained_by::DrainedBy;
 use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::values;
@@ -468,7 +469,7 @@ pub fn overlap(facts: &Facts<'_>) -> Vec<Finding> {
         .into_iter()
         .map(|((namespace, budgets), pods)| {
             let names = Vec::from_iter(budgets.into_iter().map(str::to_owned));
-            budgets::overlap(facts.kubectl, namespace, &names, UNSAFE, &pods)
+            budgets::overlap(facts.kubectl, DrainedBy::KUBECTL, namespace, &names, UNSAFE, &pods)
         })
         .collect()
 }

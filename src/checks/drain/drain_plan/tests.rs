@@ -2,6 +2,7 @@
 
 use fastrand::Rng;
 
+use crate::findings::drained_by::DrainedBy;
 use crate::findings::kubectl::Kubectl;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::testing::snapshot;
@@ -55,6 +56,7 @@ fn request(nodes: &[String]) -> Request {
         flag_words: Vec::new(),
         one_by_one: false,
         later: Vec::new(),
+        by: DrainedBy::KUBECTL,
         accept: Vec::new(),
         kubectl: Kubectl::new(Vec::new()),
         release: None,

@@ -1,0 +1,117 @@
+//! Why no node takes a replacement that stays Pending.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
+use crate::checks::listed;
+use crate::kubernetes::scheduling::{self, Decision, Refusal};
+use crate::report::document::NodeReason;
+use crate::simulation::ids::ReplacementId;
+use crate::simulation::state::{Progress, Retry, State};
+use crate::simulation::trace::{FinalState, Trace};
+
+/// What the filters say against nodes for a replacement that is Pending at the end of a path;
+/// nothing where it is not them that keep it.
+pub fn refusals(trace: &Trace<'_>, end: &State<'_>, index: ReplacementId) -> Vec<Refusal> {
+    let replacement = &end.replacements[index];
+    let Some(incoming) = end.incoming(&trace.model, index) else {
+        return Vec::new();
+    };
+    if replacement.progress != Progress::Pending
+        || replacement.retry == Retry::Waits
+        || !end.admits(&trace.model, &trace.model.controllers[replacement.controller].start.binding)
+    {
+        return Vec::new();
+    }
+    let decisions = scheduling::decide_all(&end.placement, &incoming).into_keys();
+    decisions
+        .filter_map(|decision| match decision {
+            Decision::Refused(refusal) => Some(refusal),
+            _ => None,
+        })
+        .collect()
+}
+
+/// Why nodes do not take Pending replacements even after the uncordon, by final state. One
+/// simulation of the uncordon answers that for all of them.
+#[derive(Debug, Default)]
+pub(super) struct ReasonsAfterUncordon(RefCell<BTreeMap<(usize, ReplacementId), Vec<NodeReason>>>);
+
+impl ReasonsAfterUncordon {
+    pub fn of<'a>(
+        &self,
+        trace: &Trace<'a>,
+        end: &FinalState<'a>,
+        id: ReplacementId,
+    ) -> Vec<NodeReason> {
+        let address = std::ptr::from_ref(end).addr();
+        let mut known = self.0.borrow_mut();
+        if !known.contains_key(&(address, id)) {
+            let settled = trace.uncordoned(end);
+            let pending =
+                end.replacements.ids().filter(|id| end.replacements[*id].progress.waits());
+            known.extend(pending.map(|id| ((address, id), reasons(trace, &settled, id))));
+        }
+        known.get(&(address, id)).cloned().unwrap_or_default()
+    }
+}
+
+/// Why nodes do not take a replacement that is Pending at the end of a path.
+pub fn reasons(trace: &Trace<'_>, end: &State<'_>, index: ReplacementId) -> Vec<NodeReason> {
+    let Some(incoming) = end.incoming(&trace.model, index) else {
+        return Vec::new();
+    };
+    let binding = &trace.model.controllers[end.replacements[index].controller].start.binding;
+    if !end.admits(&trace.model, binding) {
+        let down: Vec<String> = end
+            .unanswered(&trace.model, binding)
+            .map(|hook| hook.configured.webhook.name.clone())
+            .collect();
+        let nodes: Vec<String> = end.placement.nodes().map(|node| node.name().to_owned()).collect();
+        return vec![NodeReason {
+            reason: format!(
+                "webhook {} rejects its binding while it has no ready endpoint",
+                listed(&down)
+            ),
+            count: nodes.len(),
+            nodes,
+        }];
+    }
+    if end.replacements[index].retry == Retry::Waits {
+        let nodes: Vec<String> = end.placement.nodes().map(|node| node.name().to_owned()).collect();
+        return vec![NodeReason {
+            reason: "its affinity matched only Terminating pods, and the scheduler retries \
+                within 5 minutes"
+                .to_owned(),
+            count: nodes.len(),
+            nodes,
+        }];
+    }
+    if let Progress::Nominated { node } = end.replacements[index].progress {
+        return vec![NodeReason {
+            reason: "the pods that it preempts do not end".to_owned(),
+            count: 1,
+            nodes: vec![end.placement.node(node).name().to_owned()],
+        }];
+    }
+    let mut reasons: Vec<NodeReason> = scheduling::decide_all(&end.placement, &incoming)
+        .into_iter()
+        .filter_map(|(decision, nodes)| {
+            let reason = match decision {
+                Decision::Fits => return None,
+                Decision::Refused(refusal) => refusal.words,
+                Decision::Unknown(why) => format!("not known: {why}"),
+            };
+            Some(NodeReason {
+                reason,
+                count: nodes.len(),
+                nodes: nodes
+                    .iter()
+                    .map(|node| end.placement.node(node).name().to_owned())
+                    .collect(),
+            })
+        })
+        .collect();
+    reasons.sort_by(|a, b| b.count.cmp(&a.count).then_with(|| a.reason.cmp(&b.reason)));
+    reasons
+}

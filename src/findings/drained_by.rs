@@ -1,0 +1,53 @@
+//! Who drains, in the words of findings. Only after kubectl does the user uncordon a node.
+
+/// What becomes of a node after its drain.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Afterwards {
+    /// The user uncordons it.
+    Uncordoned,
+    /// The drainer brings it back.
+    Returns,
+    Deleted,
+}
+
+/// A drainer, as findings name it.
+#[derive(Clone, Copy, Debug)]
+pub struct DrainedBy {
+    /// The subject of a sentence, such as `kubectl drain`.
+    pub title: &'static str,
+    pub afterwards: Afterwards,
+}
+
+impl DrainedBy {
+    pub const KUBECTL: Self = Self { title: "kubectl drain", afterwards: Afterwards::Uncordoned };
+
+    /// How long a pod waits that needs the room of these nodes.
+    pub fn until_back(self, nodes: &[&str]) -> String {
+        let (nodes, are) = subject(nodes);
+        match self.afterwards {
+            Afterwards::Uncordoned => format!("until you uncordon {nodes}"),
+            Afterwards::Returns => format!("until {nodes} {are} back"),
+            Afterwards::Deleted => "until another node takes it".to_owned(),
+        }
+    }
+
+    /// How long a pod waits that these nodes do not take back.
+    pub fn even_when_back(self, nodes: &[&str]) -> String {
+        let (nodes, are) = subject(nodes);
+        match self.afterwards {
+            Afterwards::Uncordoned => format!("even after you uncordon {nodes}"),
+            Afterwards::Returns => format!("even when {nodes} {are} back"),
+            Afterwards::Deleted => "afterwards".to_owned(),
+        }
+    }
+}
+
+/// Stands for the drained nodes in a sentence that does not name them.
+pub const THE_NODE: &[&str] = &["the node"];
+
+fn subject<'a>(nodes: &[&'a str]) -> (&'a str, &'static str) {
+    match nodes {
+        [node] => (node, "is"),
+        _ => ("the nodes", "are"),
+    }
+}
