@@ -279,7 +279,8 @@ impl Listing<Pod> {
         self.take_places(others);
         if !in_place {
             let left = self.seen().enumerate().filter(|(place, _)| !empty.contains(place));
-            let all = left.map(|(_, pod)| pod.clone()).chain(more).collect();
+            let mut all = Vec::with_capacity(self.read.items.len() + more.len());
+            all.extend(left.map(|(_, pod)| pod.clone()).chain(more));
             self.put(all);
         }
         in_place.then_some(places)

@@ -211,7 +211,7 @@ impl<T: Object> Listing<T> {
 
     /// Puts other objects in the place of all.
     pub(super) fn put(&mut self, items: Vec<T>) {
-        *self.items() = items;
+        self.read = Arc::new(Read::new(items, self.read.coverage.clone()));
         self.later = Later::default();
         self.settle();
     }
@@ -329,8 +329,18 @@ impl<T: Object> Listing<T> {
 impl<T: Steady> Listing<T> {
     /// Puts objects in; one that has the name of another takes its place.
     pub fn exchange(&mut self, new: Vec<T>) {
-        self.items().extend(new);
-        self.settle();
+        let mut added = Vec::new();
+        for object in new {
+            match self.read.items.binary_search_by(|item| key(item).cmp(&key(&object))) {
+                // The order and the indexes stay as they are.
+                Ok(place) => Arc::make_mut(&mut self.read).items[place] = object,
+                Err(_) => added.push(object),
+            }
+        }
+        if !added.is_empty() {
+            self.items().extend(added);
+            self.settle();
+        }
     }
 
     /// Puts an object in the place of the one of its name, if there is one.

@@ -35,7 +35,7 @@ pub fn help(doc: &DrainPreflight, finding: &Finding) -> &'static str {
 fn comes_back(doc: &DrainPreflight, finding: &Finding) -> bool {
     // Of an owner that is not known, only the last pod behind a Service may be concerned.
     let gone = |loss: &WorkloadLoss| loss.after.least == 0 || loss.lowest > 0;
-    !doc.losses.iter().any(|loss| loss.is(finding) && gone(loss))
+    !doc.losses.iter().any(|loss| gone(loss) && loss.is(finding))
 }
 
 /// Workloads that a line names before it counts.
@@ -48,7 +48,7 @@ pub fn together(doc: &DrainPreflight, finding: &Finding) -> bool {
     TOGETHER.contains(&finding.code)
         && finding.object.kind != "Node"
         && finding.counts()
-        && doc.findings.iter().filter(told_like).count() > 1
+        && doc.findings.iter().filter(told_like).nth(1).is_some()
 }
 
 /// Whether another entry tells of the finding's workload, as a part of the same cause.

@@ -75,6 +75,9 @@ pub struct Played<'a> {
 /// A drain, and what its plays have in common.
 pub struct Plays<'a, 'b> {
     pub(super) model: &'b Model<'a>,
+    pub(super) drained: NodeSet,
+    /// The nodes that later drains take.
+    pub(super) later: NodeSet,
     /// Pods that take no part and may take a place.
     pub(super) pending_rivals: Vec<PendingRival<'a>>,
     /// The controllers whose replacements may find a node or not, by where the others go.
@@ -137,6 +140,8 @@ impl<'a, 'b> Plays<'a, 'b> {
     /// that take no part are left out.
     pub fn for_one_look(model: &'b Model<'a>) -> Self {
         Self {
+            drained: model.nodes.iter().copied().collect(),
+            later: model.later.iter().copied().collect(),
             order_independent: false,
             open: Vec::new(),
             pending_rivals: Vec::new(),
@@ -167,9 +172,9 @@ impl<'a, 'b> Plays<'a, 'b> {
         self.preferences[controller].get_or_init(|| {
             let owner = &self.model.controllers[controller].owner;
             let replicated = matches!(owner, Owner::ReplicaSet { .. } | Owner::StatefulSet(_));
-            let drained: NodeSet = self.model.nodes.iter().copied().collect();
+
             let load = &self.model.controllers[controller].load;
-            Preferences::new(&self.model.placement, incoming, load, &drained, replicated)
+            Preferences::new(&self.model.placement, incoming, load, &self.drained, replicated)
         })
     }
 

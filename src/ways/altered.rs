@@ -33,19 +33,22 @@ pub struct Clusters<'a> {
     pub before: Before<'a>,
     /// The drain as it was asked for.
     pub request: &'a Request,
-    /// Keeps the clusters.
-    pub arena: &'a Arena<Snapshot>,
 }
 
 /// Changes that are impossible, and why.
 pub type Refused = Vec<(Change, String)>;
 
-impl<'a> Clusters<'a> {
+impl Clusters<'_> {
     /// The cluster with these changes. Where new pods go is chosen anew for each `draw`.
     ///
     /// # Errors
     /// The changes that are impossible, and why.
-    pub fn with(&self, changes: &[Change], draw: usize) -> Result<Before<'a>, Refused> {
+    pub fn with<'a>(
+        &self,
+        changes: &[Change],
+        draw: usize,
+        arena: &'a Arena<Snapshot>,
+    ) -> Result<Before<'a>, Refused> {
         let moves = changes.iter().any(Change::moves_pods);
         let mut snapshot = self.base.clone();
         let cordoned = cordoned_together(self.request, changes);
@@ -60,8 +63,8 @@ impl<'a> Clusters<'a> {
         if uncordoned.clone().next().is_some() {
             self.cordon(&mut snapshot, uncordoned, false);
             // What was Pending takes the room before anything else does.
-            let before = Before::new(self.arena.alloc(snapshot));
-            let before = at_rest(strangers_placed(before, self.arena), self.arena, draw);
+            let before = Before::new(arena.alloc(snapshot));
+            let before = at_rest(strangers_placed(before, arena), arena, draw);
             snapshot = before.snapshot().clone();
         }
         for change in changes {
@@ -71,9 +74,9 @@ impl<'a> Clusters<'a> {
             }
         }
         let new = self.change_workloads(&mut snapshot, changes)?;
-        let snapshot: &Snapshot = self.arena.alloc(snapshot);
+        let snapshot: &Snapshot = arena.alloc(snapshot);
         let (mut before, preempts) = match moves {
-            true => settled(Before::new(snapshot), self.arena, draw),
+            true => settled(Before::new(snapshot), arena, draw),
             false => (Before::new(snapshot), false),
         };
         if preempts && !new.is_empty() {
@@ -89,7 +92,7 @@ impl<'a> Clusters<'a> {
             return Err(refused);
         }
         if let Some(snapshot) = with_budgets(before.snapshot(), changes)? {
-            before.follow(self.arena.alloc(snapshot), &BTreeSet::new());
+            before.follow(arena.alloc(snapshot), &BTreeSet::new());
         }
         Ok(before)
     }

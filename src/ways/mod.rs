@@ -132,9 +132,7 @@ fn search_ways(
     request: &Request,
     now: &Problems,
 ) -> Vec<(Way, Request)> {
-    let arena = Arena::new();
-    let clusters =
-        Clusters { base: snapshot, before: Before::new(snapshot), request, arena: &arena };
+    let clusters = Clusters { base: snapshot, before: Before::new(snapshot), request };
     let mut search = Search::new(clusters, found, request);
     let mut ways: Vec<(Way, Request)> = Vec::new();
     let mut chosen = Vec::new();

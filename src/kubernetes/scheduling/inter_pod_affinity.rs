@@ -47,35 +47,7 @@ fn terms<'a>(
     namespace: &'a str,
     labels: &StringMap,
 ) -> Vec<Term<'a>> {
-    let merged = |spec: &'a PodAffinityTerm, selector: &'a LabelSelector| {
-        let selector =
-            merge_label_keys(selector, &spec.match_label_keys, SelectorOperator::In, labels);
-        match selector {
-            Cow::Borrowed(selector) => merge_label_keys(
-                selector,
-                &spec.mismatch_label_keys,
-                SelectorOperator::NotIn,
-                labels,
-            ),
-            Cow::Owned(selector) => Cow::Owned(
-                merge_label_keys(
-                    &selector,
-                    &spec.mismatch_label_keys,
-                    SelectorOperator::NotIn,
-                    labels,
-                )
-                .into_owned(),
-            ),
-        }
-    };
-    specs
-        .iter()
-        .map(|spec| Term {
-            spec,
-            selector: spec.label_selector.as_ref().map(|selector| merged(spec, selector)),
-            namespace,
-        })
-        .collect()
+    specs.iter().map(|spec| Term::new(spec, namespace, labels)).collect()
 }
 
 fn affinity(spec: &PodSpec) -> &[PodAffinityTerm] {
@@ -127,7 +99,21 @@ pub(super) fn anti_affinity(spec: &PodSpec) -> &[PodAffinityTerm] {
     &spec.affinity.pod_anti_affinity.required_during_scheduling_ignored_during_execution
 }
 
-impl Term<'_> {
+impl<'a> Term<'a> {
+    fn new(spec: &'a PodAffinityTerm, namespace: &'a str, labels: &StringMap) -> Self {
+        let selector = spec.label_selector.as_ref().map(|selector| {
+            let with =
+                merge_label_keys(selector, &spec.match_label_keys, SelectorOperator::In, labels);
+            match spec.mismatch_label_keys.as_slice() {
+                [] => with,
+                keys => Cow::Owned(
+                    merge_label_keys(&with, keys, SelectorOperator::NotIn, labels).into_owned(),
+                ),
+            }
+        });
+        Self { spec, selector, namespace }
+    }
+
     /// Whether a pod is meant (`k8s.io/kube-scheduler/framework/types.go`, AffinityTerm.Matches).
     fn means(&self, placement: &Placement<'_>, namespace: &str, labels: &StringMap) -> Holds {
         if !self.selector.as_ref().is_some_and(|selector| matches(selector, labels)) {
@@ -270,6 +256,7 @@ impl<'a> AntiAffinityIndex<'a> {
 /// The terms of a pod and those of the pods there, held against the pods there.
 pub(super) struct InterPodAffinity<'a> {
     affinity: Vec<Term<'a>>,
+    anti: Vec<Term<'a>>,
     /// Where pods are that every affinity term means.
     wanted: Domains<'a>,
     /// Whether the pod is meant by its own affinity terms.
@@ -289,53 +276,35 @@ impl<'a> InterPodAffinity<'a> {
         let own: Vec<&PodAffinityTerm> =
             affinity(incoming.spec).iter().chain(anti_affinity(incoming.spec)).collect();
         let affinity = terms(affinity(incoming.spec), incoming.namespace, incoming.labels);
-        let anti = terms(anti_affinity(incoming.spec), incoming.namespace, incoming.labels);
+
         let mut this = Self {
             own: meant_by_all(&affinity, placement, incoming.namespace, incoming.labels),
             affinity,
+            anti: terms(anti_affinity(incoming.spec), incoming.namespace, incoming.labels),
             wanted: Domains::default(),
             anti_affinity: Domains::default(),
             existing_anti_affinity: Domains::default(),
             unread: unread.map(|unread| Undecided::unread("affinity between pods", &unread)),
         };
-        let mut look = |node: &NodeState<'a>, pod: &Occupant<'a>| {
-            if !this.affinity.is_empty() {
-                let meant = meant_by_all(&this.affinity, placement, pod.namespace, pod.labels);
-                for term in &this.affinity {
-                    this.wanted.record(node, &term.spec.topology_key, &meant);
-                }
-            }
-            for term in &anti {
-                this.anti_affinity.record(
-                    node,
-                    &term.spec.topology_key,
-                    &term.means(placement, pod.namespace, pod.labels),
-                );
-            }
-            for term in terms(anti_affinity(pod.spec), pod.namespace, pod.labels) {
-                this.existing_anti_affinity.record(
-                    node,
-                    &term.spec.topology_key,
-                    &term.means(placement, incoming.namespace, incoming.labels),
-                );
-            }
-        };
         // Such a term may mean pods of any namespace, and what is not known of these is told of the
         // first.
         if own.iter().any(|term| term.namespace_selector.is_some()) {
             for node in placement.nodes() {
-                node.occupants().for_each(|pod| look(node, &pod));
+                for pod in node.occupants() {
+                    this.note_if_meant(placement, node, &pod);
+                    this.note_if_repelling(placement, node, &pod, incoming);
+                }
             }
             return this;
         }
         for (node, pod) in placement.newer_with_anti_affinity() {
-            look(placement.node(node), &pod);
+            this.note_if_repelling(placement, node, &pod, incoming);
         }
         let first = &placement.first;
         for (node, place) in first.anti_affinity.of(incoming.labels) {
             let (pod, _) = &first.nodes[node].read[place];
             if placement.unmoved(node, pod) {
-                look(&first.nodes[node], &Occupant::of(pod));
+                this.note_if_repelling(placement, &first.nodes[node], &Occupant::of(pod), incoming);
             }
         }
         let mut namespaces: BTreeSet<&str> =
@@ -347,10 +316,42 @@ impl<'a> InterPodAffinity<'a> {
             own.iter().filter_map(|term| term.label_selector.as_ref()).collect();
         for namespace in namespaces {
             for (node, pod) in placement.pods_in(namespace, &selectors) {
-                look(placement.node(node), &pod);
+                this.note_if_meant(placement, placement.node(node), &pod);
             }
         }
         this
+    }
+
+    /// Notes the domains of a pod that the incoming pod's terms mean.
+    fn note_if_meant(
+        &mut self,
+        placement: &Placement<'_>,
+        node: &NodeState<'a>,
+        pod: &Occupant<'a>,
+    ) {
+        let meant = meant_by_all(&self.affinity, placement, pod.namespace, pod.labels);
+        for term in &self.affinity {
+            self.wanted.record(node, &term.spec.topology_key, &meant);
+        }
+        for term in &self.anti {
+            let meant = term.means(placement, pod.namespace, pod.labels);
+            self.anti_affinity.record(node, &term.spec.topology_key, &meant);
+        }
+    }
+
+    /// Notes the domains of a pod whose anti-affinity means the incoming pod.
+    fn note_if_repelling(
+        &mut self,
+        placement: &Placement<'_>,
+        node: &NodeState<'a>,
+        pod: &Occupant<'a>,
+        incoming: &Incoming<'_>,
+    ) {
+        for spec in anti_affinity(pod.spec) {
+            let term = Term::new(spec, pod.namespace, pod.labels);
+            let meant = term.means(placement, incoming.namespace, incoming.labels);
+            self.existing_anti_affinity.record(node, &spec.topology_key, &meant);
+        }
     }
 
     fn satisfied(&self, node: &NodeState<'_>) -> Decision {
@@ -395,12 +396,15 @@ impl<'a> Filter<'a> for InterPodAffinity<'a> {
             return NodeSet::first_of(placement.size());
         }
         // Only pods of some domains refuse.
-        let mut nodes = NodeSet::default();
-        for (key, value) in self.anti_affinity.0.keys().chain(self.existing_anti_affinity.0.keys())
-        {
-            nodes.add(&placement.domain(key, value));
-        }
-        nodes
+        let domains = self.anti_affinity.0.keys().chain(self.existing_anti_affinity.0.keys());
+        placement.in_domains(domains.copied())
+    }
+
+    fn telling_sets(&self, placement: &Placement<'_>) -> Option<Vec<NodeSet>> {
+        let closed = [&self.anti_affinity.0, &self.existing_anti_affinity.0];
+        let known = closed.iter().flat_map(|domains| domains.values()).all(Option::is_none);
+        let nodes = closed.iter().map(|domains| placement.in_domains(domains.keys().copied()));
+        (known && self.affinity.is_empty()).then(|| nodes.collect())
     }
 
     /// One pod must be meant by all affinity terms in each term's domain, and no pod by an

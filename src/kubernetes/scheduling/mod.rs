@@ -275,6 +275,12 @@ trait Filter<'a> {
 
     /// What it says of a node.
     fn filter(&self, node: &NodeState<'a>) -> Decision;
+
+    /// Optional, for speed: sets such that two nodes that are in the same ones get the same
+    /// decision. Only one of the two is then asked.
+    fn telling_sets(&self, _: &Placement<'_>) -> Option<Vec<NodeSet>> {
+        None
+    }
 }
 
 /// The filters, with what they look up of a pod before they look at a node.
@@ -441,23 +447,42 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
         if concerned.is_empty() {
             return alone;
         }
+        let telling = self.telling_sets();
         let mut decisions = Decisions::new();
         for (alone, nodes) in alone {
-            let (settled, open) = match &alone {
+            let (settled, mut open) = match &alone {
                 Decision::Refused(_) => (nodes, NodeSet::default()),
                 _ => nodes.split(&concerned),
             };
             if !settled.is_empty() {
                 decisions.entry(alone.clone()).or_default().add(&settled);
             }
-            for node in open.iter() {
+
+            while let Some(node) = open.iter().next() {
                 let decision = self.with_others(alone.clone(), node);
+                let alike = match &telling {
+                    Some(sets) => {
+                        sets.iter().fold(open.clone(), |alike, set| alike.as_in(node, set))
+                    }
+                    None => NodeSet::from_iter([node]),
+                };
+                open.subtract(&alike);
                 if refusals || !matches!(decision, Decision::Refused(_)) {
-                    decisions.entry(decision).or_default().insert(node);
+                    decisions.entry(decision).or_default().add(&alike);
                 }
             }
         }
         decisions
+    }
+
+    /// The sets that tell nodes apart for any of the filters, if each of them names its own.
+    fn telling_sets(&self) -> Option<Vec<NodeSet>> {
+        let mut sets = Vec::new();
+        for (concerned, filter) in &self.others {
+            sets.extend(filter.telling_sets(self.placement)?);
+            sets.push(concerned.clone());
+        }
+        Some(sets)
     }
 }
 

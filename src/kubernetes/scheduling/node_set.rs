@@ -68,6 +68,12 @@ impl NodeSet {
         }
     }
 
+    /// Takes the nodes of another set out.
+    pub fn subtract(&mut self, other: &Self) {
+        self.words.iter_mut().zip(&other.words).for_each(|(word, other)| *word &= !other);
+        self.trim();
+    }
+
     /// Those that are not in another set, and those that are.
     pub fn split(&self, other: &Self) -> (Self, Self) {
         let (mut without, mut with) = (self.clone(), self.clone());
@@ -87,7 +93,7 @@ impl NodeSet {
             self.words.truncate(other.words.len());
             self.words.iter_mut().zip(&other.words).for_each(|(word, other)| *word &= other);
         } else {
-            self.words.iter_mut().zip(&other.words).for_each(|(word, other)| *word &= !other);
+            self.subtract(other);
         }
         self.trim();
         self

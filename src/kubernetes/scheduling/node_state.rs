@@ -225,7 +225,11 @@ impl<'a> NodeState<'a> {
 
     /// Puts a pod on it.
     pub fn add(&mut self, occupant: Occupant<'a>) {
-        let claims = Rc::new(Claims::new(occupant.spec, None));
+        self.add_with(occupant, resources_fit::pod_requests(occupant.spec, None));
+    }
+
+    pub(super) fn add_with(&mut self, occupant: Occupant<'a>, requests: Amounts<'a>) {
+        let claims = Rc::new(Claims { requests, ports: node_ports::declared(occupant.spec) });
         resources_fit::add(&mut self.requested, &claims.requests);
         self.put(occupant, claims);
     }

@@ -15,7 +15,7 @@ use crate::kubernetes::selectors::matches;
 use crate::kubernetes::versions::{TOLERATIONS_COMPARE, Version};
 
 use super::inter_pod_affinity::{AntiAffinityIndex, anti_affinity};
-use super::load::NodesByFreeCapacity;
+use super::load::{Load, NodesByFreeCapacity};
 use super::node_choice::NodeChoice;
 use super::node_state::{Claims, Known, NodeState, Occupant};
 use super::topology_spread::Eligibility;
@@ -346,9 +346,18 @@ impl<'a> Placement<'a> {
         numbered.clone()
     }
 
-    /// The nodes with a value of a label.
-    pub(super) fn domain(&self, key: &str, value: &str) -> NodeSet {
-        self.domains(key).get(value).cloned().unwrap_or_default()
+    /// The nodes that have one of these labels, each a key and a value.
+    pub(super) fn in_domains<'l>(
+        &self,
+        labels: impl Iterator<Item = (&'l str, &'l str)>,
+    ) -> NodeSet {
+        let mut nodes = NodeSet::default();
+        for (key, value) in labels {
+            if let Some(domain) = self.domains(key).get(value) {
+                nodes.add(domain);
+            }
+        }
+        nodes
     }
 
     /// The pods of a namespace that have a node and that one of the selectors matches, with the
@@ -431,13 +440,15 @@ impl<'a> Placement<'a> {
     }
 
     /// Those of them that have required anti-affinity.
-    pub(super) fn newer_with_anti_affinity(&self) -> impl Iterator<Item = (NodeId, Occupant<'a>)> {
+    pub(super) fn newer_with_anti_affinity(
+        &self,
+    ) -> impl Iterator<Item = (&NodeState<'a>, Occupant<'a>)> {
         self.with_anti_affinity.iter().flat_map(|node| {
             let state = self.node(node);
             let added = self.added(state).filter(|pod| !anti_affinity(pod.spec).is_empty());
             added
                 .chain(state.newer_with_anti_affinity.iter().copied())
-                .map(move |occupant| (node, occupant))
+                .map(move |occupant| (state, occupant))
         })
     }
 
@@ -506,7 +517,8 @@ impl<'a> Placement<'a> {
         let state = Rc::make_mut(state);
         let result = change(state);
         state.weigh();
-        for (pod, _) in &state.newer {
+        // A change adds at most one pod, at the end.
+        if let Some((pod, _)) = state.newer.last() {
             self.newer_in.entry(pod.namespace).or_default().insert(node);
         }
         match state.newer_with_anti_affinity.is_empty()
@@ -528,6 +540,11 @@ impl<'a> Placement<'a> {
     /// Puts a pod on a node.
     pub fn bind(&mut self, node: NodeId, occupant: Occupant<'a>) {
         self.change(node, |state| state.add(occupant));
+    }
+
+    /// Puts a pod on a node without parsing its requests again.
+    pub fn bind_with(&mut self, node: NodeId, occupant: Occupant<'a>, load: &Load<'a>) {
+        self.change(node, |state| state.add_with(occupant, load.requests.clone()));
     }
 
     /// Puts the pods of a namespace on the nodes that they were read on.

@@ -127,7 +127,7 @@ impl<'a> Prepared<'a> {
             None => (placement.differing.clone(), first.clone()),
         };
         for nodes in decisions.values_mut() {
-            *nodes = nodes.split(&changed).0;
+            nodes.subtract(&changed);
         }
         let mut fits = NodeSet::default();
         for node in changed.iter() {

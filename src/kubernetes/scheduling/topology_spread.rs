@@ -4,6 +4,7 @@
 //! The system's default constraints are all soft, so a pod without constraints is not refused.
 
 use std::borrow::Cow;
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
 use foldhash::HashMap;
@@ -77,7 +78,7 @@ impl Placement<'_> {
         let required =
             &spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution;
         let mut known = self.first.eligibility.borrow_mut();
-        let choice = NodeChoice::of(spec);
+        let choice = LazyCell::new(|| NodeChoice::of(spec));
         let nodes = || self.those(|node| choice.matches(node.node));
         let key = (spec.node_selector.clone(), required.clone());
         known.suiting.entry(key).or_insert_with(nodes).clone()
@@ -207,6 +208,18 @@ impl<'a> Filter<'a> for TopologySpread<'a> {
         NodeSet::first_of(if self.constraints.is_empty() { 0 } else { placement.size() })
     }
 
+    fn telling_sets(&self, placement: &Placement<'_>) -> Option<Vec<NodeSet>> {
+        let mut sets = Vec::new();
+        for constraint in &self.constraints {
+            let key = constraint.spec.topology_key.as_str();
+            let domains = constraint.domains.iter();
+            let full = domains.filter(|(_, count)| constraint.exceeded_by_one_more(**count));
+            sets.push(placement.in_domains(full.map(|(value, _)| (key, *value))));
+            sets.push(placement.labelled(key));
+        }
+        Some(sets)
+    }
+
     /// Refuses a node without a key, and one whose domain would lie more than the skew above the
     /// minimum.
     fn filter(&self, node: &NodeState<'_>) -> Decision {
@@ -224,7 +237,7 @@ impl<'a> Filter<'a> for TopologySpread<'a> {
                 continue;
             }
             let count = constraint.domains.get(domain).copied().unwrap_or(0);
-            if count + constraint.own - constraint.minimum > constraint.spec.max_skew {
+            if constraint.exceeded_by_one_more(count) {
                 return PLUGIN
                     .refuses_for_pods("node(s) didn't match pod topology spread constraints");
             }
@@ -273,6 +286,11 @@ impl<'a> Constraint<'a> {
                 *self.domains.entry(domain).or_insert(0) += 1;
             }
         }
+    }
+
+    /// Whether the incoming pod would break it in a domain with so many pods.
+    fn exceeded_by_one_more(&self, count: i64) -> bool {
+        count + self.own - self.minimum > self.spec.max_skew
     }
 
     /// Whether the domains differ by more than it allows.

@@ -6,7 +6,7 @@ use crate::kubernetes::scheduling::{self, Decision, Incoming, NodeSet, Prepared}
 use crate::simulation::chooser::Chooser;
 use crate::simulation::ids::{ControllerId, ReplacementId};
 use crate::simulation::pending;
-use crate::simulation::plays::{Strategy, seed};
+use crate::simulation::plays::{Plays, Strategy, seed};
 use crate::simulation::state::{Progress, Retry, State};
 
 use super::Play;
@@ -121,11 +121,12 @@ impl<'a> Play<'_, 'a, '_> {
         nodes: &NodeSet,
         node: NodeId,
     ) -> NodeSet {
-        let drained: NodeSet = self.model.nodes.iter().copied().collect();
-        let marks = [&state.crashing(self.model, index, nodes), &drained, state.placement.ready()];
-        let alike = marks.into_iter().fold(nodes.clone(), |alike, mark| alike.as_in(node, mark));
-        let later = self.model.later.iter().map(|node| NodeSet::from_iter([*node]));
-        later.fold(alike, |alike, mark| alike.as_in(node, &mark))
+        let Plays { drained, later, .. } = self.plays;
+        // Each of those has a turn of its own.
+        let turn = if later.contains(node) { &NodeSet::from_iter([node]) } else { later };
+        let marks =
+            [&state.crashing(self.model, index, nodes), drained, state.placement.ready(), turn];
+        marks.into_iter().fold(nodes.clone(), |alike, mark| alike.as_in(node, mark))
     }
 
     /// Whether a pod may not run on the node that it was put on, where `nodes` take it.
@@ -241,10 +242,7 @@ impl<'a> Play<'_, 'a, '_> {
     /// The drained nodes or the others, where both take a pod: how a drained one scores depends on
     /// how many of its pods are gone by then.
     fn drained_or_not(&mut self, nodes: &NodeSet) -> NodeSet {
-        if !self.model.nodes.iter().any(|node| nodes.contains(*node)) {
-            return nodes.clone();
-        }
-        let (elsewhere, drained) = nodes.split(&self.model.nodes.iter().copied().collect());
+        let (elsewhere, drained) = nodes.split(&self.plays.drained);
         let back = elsewhere.is_empty() || !drained.is_empty() && self.chooser.either();
         if back { drained } else { elsewhere }
     }
@@ -290,11 +288,11 @@ impl<'a> Play<'_, 'a, '_> {
             .obstacles
             .iter()
             .map(|obstacle| obstacle.nodes.clone());
-        let drained: NodeSet = self.model.nodes.iter().copied().collect();
+
         let next = self.model.later.iter().map(|node| NodeSet::from_iter([*node]));
         let bad = std::iter::once(state.crashing(self.model, index, nodes))
             .chain(doubted)
-            .chain([drained])
+            .chain([self.plays.drained.clone()])
             .chain(next);
         let worst = bad.map(|bad| nodes.split(&bad).1).find(|bad| !bad.is_empty());
         let some: Vec<NodeId> = worst.as_ref().unwrap_or(nodes).iter().collect();

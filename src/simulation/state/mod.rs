@@ -498,7 +498,13 @@ impl<'a> State<'a> {
     pub fn bind(&mut self, model: &Model<'a>, index: ReplacementId, node: NodeId, nodes: NodeSet) {
         let crashes = self.crashes(model, index, node);
         if let Some(occupant) = self.occupant(model, index) {
-            self.placement.bind(node, occupant);
+            let Replacement { controller, waiting, .. } = self.replacements[index];
+            match waiting {
+                Some(_) => self.placement.bind(node, occupant),
+                None => {
+                    self.placement.bind_with(node, occupant, &model.controllers[controller].load)
+                }
+            }
         }
         self.replacements[index].progress = Progress::Placed { node, crashes };
         self.replacements[index].nodes = nodes;

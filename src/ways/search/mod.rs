@@ -6,6 +6,8 @@ mod outages;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use typed_arena::Arena;
+
 use crate::checks::drain::one_by_one;
 use crate::checks::drain::preflight::{self, Request, Wanted};
 use crate::cluster::objects::PodDisruptionBudget;
@@ -365,7 +367,9 @@ impl<'a> Search<'a> {
         draw: usize,
         quick: bool,
     ) -> Result<Judged, super::altered::Refused> {
-        let mut before = self.clusters.with(changes, draw)?;
+        // Each cluster with more pods is a copy of all pods, so it must not outlive its judgement.
+        let arena = Arena::new();
+        let mut before = self.clusters.with(changes, draw, &arena)?;
         let request = self.request_with(changes);
         let ready = self.ready(&before, changes);
         let mut first = None;
@@ -380,7 +384,7 @@ impl<'a> Search<'a> {
             let problems = problem::of(&document, before.snapshot(), &others);
             let gone = last::without(before.snapshot(), &document).map_err(refused)?;
             first = Some((problems, document.drain_command.clone()));
-            before = Before::new(self.clusters.arena.alloc(gone));
+            before = Before::new(arena.alloc(gone));
         }
         let document = match request.in_turn() {
             true => one_by_one::assess(before.snapshot(), &request, quick && self.large),

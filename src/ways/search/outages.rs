@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use typed_arena::Arena;
+
 use crate::report::downtime::Length;
 use crate::ways::change::{Change, with, without};
 use crate::ways::crowds_out;
@@ -42,7 +44,7 @@ impl Search<'_> {
             more.iter().cloned().fold(changes.clone(), |all, one| with(&all, one))
         };
         for _ in 0..RETRIES {
-            let Err(refused) = self.clusters.with(&all(&more), 0) else { break };
+            let Err(refused) = self.clusters.with(&all(&more), 0, &Arena::new()) else { break };
             more.retain(|change| refused.iter().all(|(other, _)| other != change));
             self.impossible.extend(refused);
         }
