@@ -1,7 +1,7 @@
 //! Tries what standing findings advise: a command that leaves its problem, or makes another one, gives
 //! way to the next.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::codes::Code;
@@ -24,7 +24,7 @@ const SETTLED: [Code; 4] =
 /// What is wrong in a cluster, by code and object.
 type Problems = BTreeSet<(Code, ObjectRef)>;
 
-/// Has each finding advise what helps; `assess` gives the findings of another cluster.
+/// Has each finding that counts advise what helps; `assess` gives the findings of another cluster.
 pub fn tried(
     findings: &mut [Finding],
     snapshot: &Snapshot,
@@ -45,8 +45,8 @@ pub fn tried(
     let pods = snapshot.pods.seen().len();
     let mut standing = problems(findings);
     // One more than can be tried is enough to know that there are too many.
-    let fixes =
-        findings.iter().filter_map(|finding| Some((change(&finding.remedy)?, known_by(finding))));
+    let open = findings.iter().filter(|finding| finding.counts());
+    let fixes = open.filter_map(|finding| Some((change(&finding.remedy)?, known_by(finding))));
     let (advised, changeable): (Vec<String>, Problems) = fixes.take(WORK / pods.max(1) + 1).unzip();
     // Mostly one look shows that all of it helps. Each command costs a pass over the pods, though.
     if advised.is_empty()
@@ -58,13 +58,14 @@ pub fn tried(
         return;
     }
     let mut cluster = snapshot.clone();
-    let mut last = Remedy::default();
+    let mut solved_by: BTreeMap<(Code, ObjectRef), Remedy> = BTreeMap::new();
     let mut left = WORK / pods.max(LEAST);
-    for finding in findings.iter_mut().filter(|finding| change(&finding.remedy).is_some()) {
+    let open = findings.iter_mut().filter(|finding| finding.counts());
+    for finding in open.filter(|finding| change(&finding.remedy).is_some()) {
         let problem = known_by(finding);
-        if !standing.contains(&problem) {
+        if let Some(remedy) = solved_by.get(&problem) {
             // What was done about another one solves it.
-            finding.remedy = last.clone();
+            finding.remedy = remedy.clone();
             continue;
         }
         let options = std::iter::once(finding.remedy.clone()).chain(finding.otherwise.clone());
@@ -79,8 +80,9 @@ pub fn tried(
             left -= 1;
             let Some((changed, problems)) = after(&cluster, &[command]) else { continue };
             if !problems.contains(&problem) && harmless(&problems, &standing) {
+                let solved = standing.difference(&problems).cloned();
+                solved_by.extend(solved.map(|solved| (solved, option.clone())));
                 (cluster, standing) = (changed, problems);
-                last = option.clone();
                 finding.remedy = option;
                 break;
             }
