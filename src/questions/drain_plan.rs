@@ -212,7 +212,9 @@ impl Question for DrainPlanArgs {
             return Ok((Planned::Run(Box::new(document)), verdict));
         }
         let mut document = drain_plan::assess(snapshot, &request, self.max_unavailable);
-        ways::add_to_plan(&mut document, snapshot, found, &request);
+        if self.output.output.shows_ways() {
+            ways::add_to_plan(&mut document, snapshot, found, &request);
+        }
         document.other_drainers = by::others(snapshot, found, &request, self.by);
         let verdict = document.verdict;
         Ok((Planned::Plan(Box::new(document)), verdict))

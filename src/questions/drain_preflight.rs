@@ -311,7 +311,9 @@ impl Question for DrainPreflightArgs {
             (Answered::Each(Box::new(document)), verdict)
         } else {
             let mut document = preflight::assess(snapshot, found, &request);
-            ways::add(&mut document, snapshot, found, &request);
+            if self.output.output.shows_ways() {
+                ways::add(&mut document, snapshot, found, &request);
+            }
             document.other_drainers = by::others(snapshot, found, &request, self.by);
             let (verdict, document) = (document.verdict, Box::new(document));
             match self.by_namespace {

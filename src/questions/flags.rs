@@ -93,6 +93,13 @@ pub enum Format {
     Prometheus,
 }
 
+impl Format {
+    /// Whether it prints ways out. To search for them takes longer than the rest of an answer.
+    pub fn shows_ways(self) -> bool {
+        !matches!(self, Self::Name | Self::Prometheus)
+    }
+}
+
 /// When to colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Color {

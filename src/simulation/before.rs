@@ -11,6 +11,7 @@ use crate::cluster::objects::{
     ContainerPort, Lease, Pod, PodDisruptionBudget, Service, ServicePort,
 };
 use crate::cluster::snapshot::{NotRead, Snapshot};
+use crate::kubernetes::autoscaling;
 use crate::kubernetes::control_plane::ControlPlane;
 use crate::kubernetes::endpoints::PodRoute;
 use crate::kubernetes::eviction;
@@ -33,6 +34,7 @@ pub struct Before<'a> {
     leases: Rc<OnceCell<ByHolder>>,
     unbound: Rc<OnceCell<Vec<Vec<PodId>>>>,
     lowest_priority: Rc<OnceCell<i64>>,
+    autoscaler: Rc<OnceCell<Option<String>>>,
     /// By namespace and name, the pods for which the scheduler found no node though one takes them
     /// by all that was read, with what it said.
     pub unexplained: Rc<BTreeMap<(String, String), String>>,
@@ -84,6 +86,7 @@ impl<'a> Before<'a> {
             leases: Rc::default(),
             unbound: Rc::default(),
             lowest_priority: Rc::default(),
+            autoscaler: Rc::default(),
         }
     }
 
@@ -197,6 +200,11 @@ impl<'a> Before<'a> {
             let bound = pods.filter(|pod| pod.node().is_some());
             bound.map(|pod| preemption::priority(&pod.spec)).min().unwrap_or(i64::MAX)
         })
+    }
+
+    /// What adds nodes for Pending pods, as a person would name it.
+    pub fn autoscaler(&self) -> Option<&str> {
+        self.autoscaler.get_or_init(|| autoscaling::autoscaler(self.snapshot())).as_deref()
     }
 
     /// The leases that one of the pods may hold.

@@ -339,7 +339,8 @@ fn with_budgets(snapshot: &Snapshot, changes: &[Change]) -> Result<Option<Snapsh
     }
     let mut budgets = Vec::new();
     for budget in namespaces.iter().flat_map(|namespace| snapshot.budgets.seen_in(namespace)) {
-        let mut changed = recounted(snapshot, budget.clone());
+        let counted = recounted(snapshot, budget.clone());
+        let mut changed = counted.clone();
         let about = changes.iter().filter(|change| {
             change.budget().is_some_and(|(namespace, name)| {
                 *budget.metadata.namespace == **namespace && budget.metadata.name == *name
@@ -358,7 +359,7 @@ fn with_budgets(snapshot: &Snapshot, changes: &[Change]) -> Result<Option<Snapsh
             }
             change_budget(&mut changed, change);
         }
-        budgets.push(recounted(snapshot, changed));
+        budgets.push(if changed == counted { counted } else { recounted(snapshot, changed) });
     }
     let mut snapshot = snapshot.clone();
     snapshot.objects.budgets.exchange(budgets);

@@ -43,7 +43,6 @@ use crate::report::drain_plan::DrainPlan;
 use crate::simulation::before::Before;
 use crate::text::harmless;
 
-use altered::Clusters;
 use change::Change;
 use problem::Problems;
 use search::{Goal, Judged, Search};
@@ -88,10 +87,12 @@ pub fn add(
         }
         return None;
     }
-    let mut ways = search_ways(document, snapshot, found, request, &now);
+    let mut search = Search::new(snapshot, found, request);
+    search.start_from(document);
+    let mut ways = search_ways(document, search, found, &now);
     if ways.is_empty() && now.open > 0 && webhooks_may_refuse(document) {
         let agreed = where_webhooks_agree(snapshot, request);
-        ways = search_ways(document, &agreed, found, request, &now);
+        ways = search_ways(document, Search::new(&agreed, found, request), found, &now);
         if ways.is_empty() {
             ways.extend(without_change(&agreed, found, request));
         }
@@ -127,13 +128,10 @@ pub fn add(
 /// without downtime.
 fn search_ways(
     document: &mut DrainPreflight,
-    snapshot: &Snapshot,
+    mut search: Search<'_>,
     found: &Found<'_>,
-    request: &Request,
     now: &Problems,
 ) -> Vec<(Way, Request)> {
-    let clusters = Clusters { base: snapshot, before: Before::new(snapshot), request };
-    let mut search = Search::new(clusters, found, request);
     let mut ways: Vec<(Way, Request)> = Vec::new();
     let mut chosen = Vec::new();
     let mut goals = vec![Goal::NothingDown];

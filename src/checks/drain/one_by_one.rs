@@ -20,8 +20,8 @@ const FUTURES: usize = 4;
 
 /// Judges the drains one after the other. A drain that does not finish for certain is the last one.
 /// A `quick` judgement follows only one of the clusters that each drain may leave.
-pub fn assess(snapshot: &Snapshot, request: &Request, quick: bool) -> DrainPreflight {
-    let futures = if quick { 1 } else { FUTURES };
+pub fn assess(snapshot: &Snapshot, request: &Request, wanted: Wanted) -> DrainPreflight {
+    let futures = if wanted.quick { 1 } else { FUTURES };
     let all = Arena::new();
     let found = install::find(snapshot, request.release.as_deref(), request.namespace.as_deref());
     let start = Before::new(snapshot);
@@ -36,11 +36,7 @@ pub fn assess(snapshot: &Snapshot, request: &Request, quick: bool) -> DrainPrefl
         };
         let mut documents = Vec::new();
         let mut after = Vec::new();
-        let wanted = Wanted {
-            futures: if alone.later.is_empty() { 0 } else { futures },
-            brief: quick,
-            quick,
-        };
+        let wanted = Wanted { futures: if alone.later.is_empty() { 0 } else { futures }, ..wanted };
         for cluster in &clusters {
             let (document, next) = preflight::judge(cluster, &found, &alone, wanted);
             documents.push(document);

@@ -63,7 +63,7 @@ impl Request {
 /// Plays the drain and writes down what it does.
 pub fn assess(snapshot: &Snapshot, found: &Found<'_>, request: &Request) -> DrainPreflight {
     if request.in_turn() {
-        return super::one_by_one::assess(snapshot, request, false);
+        return super::one_by_one::assess(snapshot, request, Wanted::default());
     }
     judge(&Before::new(snapshot), found, request, Wanted::default()).0
 }

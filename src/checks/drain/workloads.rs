@@ -10,7 +10,6 @@ use crate::findings::finding::{Certainty, Finding, Severity};
 use crate::gpustack::components::{ComponentId, Loss};
 use crate::gpustack::models;
 use crate::gpustack::serving;
-use crate::kubernetes::autoscaling;
 use crate::kubernetes::workloads::Owner;
 use crate::report::document::Span;
 use crate::simulation::ids::{BackendId, CandidateId, WorkloadId};
@@ -295,7 +294,7 @@ fn told(
     let pending = matches!(applies.code, Code::ReplacementPending | Code::GpuCapacityShort);
     let mut ends = context.trace.final_states.iter();
     item.stays_up = pending && ends.all(|end| end.workload_lows[index].possible > 0);
-    if pending && let Some(scaler) = autoscaling::autoscaler(context.snapshot) {
+    if pending && let Some(scaler) = context.trace.model.before.autoscaler() {
         item.evidence.push(format!("{scaler} may add a node, which the verdict does not assume"));
     }
     if let Some(part) = serving::part(context.snapshot, &entry.key)

@@ -347,7 +347,13 @@ impl<'a> InterPodAffinity<'a> {
         pod: &Occupant<'a>,
         incoming: &Incoming<'_>,
     ) {
-        for spec in anti_affinity(pod.spec) {
+        // Most terms stay in their own namespace, which is quicker to compare than labels.
+        let reaches = |spec: &&PodAffinityTerm| {
+            pod.namespace == incoming.namespace
+                || !spec.namespaces.is_empty()
+                || spec.namespace_selector.is_some()
+        };
+        for spec in anti_affinity(pod.spec).iter().filter(reaches) {
             let term = Term::new(spec, pod.namespace, pod.labels);
             let meant = term.means(placement, incoming.namespace, incoming.labels);
             self.existing_anti_affinity.record(node, &spec.topology_key, &meant);

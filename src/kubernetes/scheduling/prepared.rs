@@ -120,9 +120,13 @@ impl<'a> Prepared<'a> {
         let origin = &placement.first.origin;
         let mut latest = self.alone.latest.borrow_mut();
         latest.retain(|known| Rc::ptr_eq(&known.origin, origin));
-        let since = latest.iter().map(|known| placement.changed_since(known.version));
-        let known = since.enumerate().filter_map(|(place, changed)| Some((changed?, place)));
-        let (changed, mut decisions) = match known.min_by_key(|(changed, _)| changed.len()) {
+        // The last one is the nearest, if this placement comes from it at all.
+        let known = latest
+            .iter()
+            .enumerate()
+            .rev()
+            .find_map(|(place, known)| Some((placement.changed_since(known.version)?, place)));
+        let (changed, mut decisions) = match known {
             Some((changed, place)) => (changed, latest.remove(place).decisions),
             None => (placement.differing.clone(), first.clone()),
         };

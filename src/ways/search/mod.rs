@@ -18,6 +18,7 @@ use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::operators;
 use crate::report::document::{Action, DrainPreflight, EvictionRow};
 use crate::simulation::before::Before;
+use crate::ways::Snapshot;
 
 use super::altered::Clusters;
 use super::change::{Change, Name, with, without};
@@ -84,7 +85,8 @@ pub struct Search<'a> {
 
 impl<'a> Search<'a> {
     /// Begins a search.
-    pub fn new(clusters: Clusters<'a>, found: &'a Found<'a>, request: &'a Request) -> Self {
+    pub fn new(base: &'a Snapshot, found: &'a Found<'a>, request: &'a Request) -> Self {
+        let clusters = Clusters { base, before: Before::new(base), request };
         let pods = request.nodes.iter().flat_map(|node| clusters.base.pods.seen_on(node));
         Self {
             large: pods.count() > LARGE,
@@ -96,6 +98,18 @@ impl<'a> Search<'a> {
             quick: false,
             work: 0,
         }
+    }
+
+    /// Takes over the judgement of the drain without changes.
+    pub fn start_from(&mut self, document: &DrainPreflight) {
+        let judged = Judged {
+            problems: problem::of(document, self.clusters.base, self.request),
+            document: document.clone(),
+            first_drain: None,
+            budgets: self.clusters.base.budgets.seen().to_vec(),
+            ready: Vec::new(),
+        };
+        self.judged.insert((false, Vec::new()), Some(Rc::new(judged)));
     }
 
     /// Whether the search has taken long enough.
@@ -372,6 +386,7 @@ impl<'a> Search<'a> {
         let mut before = self.clusters.with(changes, draw, &arena)?;
         let request = self.request_with(changes);
         let ready = self.ready(&before, changes);
+        let wanted = Wanted { futures: 0, brief: true, quick };
         let mut first = None;
         if let Some(change @ Change::Last(workload)) =
             changes.iter().find(|change| matches!(change, Change::Last(_)))
@@ -379,7 +394,7 @@ impl<'a> Search<'a> {
             let refused = |why| vec![(change.clone(), why)];
             let others =
                 last::all_others(before.snapshot(), &request, workload).map_err(refused)?;
-            let wanted = Wanted { futures: 0, brief: true, quick };
+
             let document = preflight::judge(&before, self.found, &others, wanted).0;
             let problems = problem::of(&document, before.snapshot(), &others);
             let gone = last::without(before.snapshot(), &document).map_err(refused)?;
@@ -387,11 +402,12 @@ impl<'a> Search<'a> {
             before = Before::new(arena.alloc(gone));
         }
         let document = match request.in_turn() {
-            true => one_by_one::assess(before.snapshot(), &request, quick && self.large),
-            false => {
-                let wanted = Wanted { futures: 0, brief: true, quick };
-                preflight::judge(&before, self.found, &request, wanted).0
-            }
+            true => one_by_one::assess(
+                before.snapshot(),
+                &request,
+                Wanted { quick: quick && self.large, ..wanted },
+            ),
+            false => preflight::judge(&before, self.found, &request, wanted).0,
         };
         let mut problems = problem::of(&document, before.snapshot(), &request);
         let back = |(set, more)| problem::of_scaling_back(&document, set, more);
