@@ -10,6 +10,7 @@ use crate::findings::provided::Provided;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
 use crate::gpustack::serving;
+use crate::kubernetes::allowance::Ever;
 use crate::kubernetes::control_plane::ControlPlane;
 use crate::report::document::Header;
 use crate::report::placement::{ComponentPlacement, Placement};
@@ -18,6 +19,7 @@ use crate::report::words::{counted, some_in_words};
 
 use super::assessed::{Request, conclude, header, install_not_found, sort};
 use super::standing::facts::{Facts, Workload};
+use super::standing::rollout;
 use super::{accelerators, control_plane, leases, listed, object, pdb, placement};
 
 /// What should hold of a component, and the codes that say it does not.
@@ -321,7 +323,19 @@ fn check(
         true => Ok(evidence(facts, workload, codes[0])),
         false => Err("not all of it was read".to_owned()),
     };
-    applies.then(|| judged(component, (what, codes), shown, against))
+    let check = applies.then(|| judged(component, (what, codes), shown, against));
+    check.filter(|check| !check.passed() || !waived(facts, workload, codes[0]))
+}
+
+/// Whether the workload is set up not to meet a check. That is no fault, but no pass either.
+fn waived(facts: &Facts<'_>, workload: &Workload<'_>, code: Code) -> bool {
+    match code {
+        Code::StrategyRecreate => rollout::stops_all(workload),
+        Code::PdbMissing => facts.budgets().over(workload).any(|review| {
+            matches!(review.ever, Ever::Allows(most) if most > 1 && Some(most) >= workload.desired)
+        }),
+        _ => false,
+    }
 }
 
 /// Whether a finding is about the workload: itself, its budgets or its leases.

@@ -15,28 +15,39 @@ use crate::kubernetes::workloads::replica_set;
 use super::facts::{Facts, Workload};
 use super::{about, at_risk, remedy, spread};
 
-/// Components that a rollout stops as a whole, though they have standbys.
+/// Whether a rollout may stop every replica before a new one is Ready.
+pub fn stops_all(workload: &Workload<'_>) -> bool {
+    let Some(wanted) = workload.desired else { return false };
+    let Some(deployment) = workload.deployment else {
+        return workload.key.kind == "StatefulSet" && wanted == 1;
+    };
+    deployment.spec.strategy.kind == "Recreate"
+        || surge::fenceposts(deployment).is_some_and(|(_, unavailable)| unavailable >= wanted)
+}
+
+/// Deployments that a rollout stops as a whole, though they have standbys.
 pub fn recreate(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {
-        let (Some(id), Some(deployment), Some(wanted)) =
-            (workload.id, workload.deployment, workload.desired)
-        else {
+        let (Some(deployment), Some(wanted)) = (workload.deployment, workload.desired) else {
             continue;
         };
         if deployment.spec.strategy.kind != "Recreate" || wanted < 2 {
             continue;
         }
-        let info = id.info();
+        let (id, info) = (workload.id, workload.id.map(ComponentId::info));
+        let served = info.is_some_and(|info| info.loss == Loss::Served);
         // Where a new pod must find its port free, old ones have to go first.
-        let needs_room = (info.health_port_key.is_some() || spread::one_a_node(workload))
+        let needs_room = (info.is_some_and(|info| info.health_port_key.is_some())
+            || spread::one_a_node(workload))
             && facts.suitable(workload).is_ok_and(|nodes| count(nodes.len()) <= wanted);
         if needs_room {
             continue;
         }
         // Of the worker the chart means it so: two versions of its API are never served at a time.
+        // Other people's workloads may have such a reason, too.
         let severity = match id {
-            ComponentId::Worker => Severity::Info,
+            None | Some(ComponentId::Worker) => Severity::Info,
             _ => Severity::AtRisk,
         };
         let mut item = about(
@@ -49,22 +60,22 @@ pub fn recreate(facts: &Facts<'_>) -> Vec<Finding> {
             ),
         )
         .shown_by(vec!["strategy.type: Recreate".to_owned()])
-        .so(match info.loss {
-            Loss::Served => {
+        .so(match served {
+            true => {
                 "during every upgrade its webhooks and APIs are down until a new replica is Ready"
                     .to_owned()
             }
-            _ => "during every upgrade it does not work until a new replica runs".to_owned(),
+            false => "during every upgrade it does not work until a new replica runs".to_owned(),
         });
         // Two versions of the worker would register one API in turn.
         let key = workload
             .values_key(facts, |home, id, _| values::strategy(home, id, "RollingUpdate"))
-            .filter(|_| id != ComponentId::Worker);
+            .filter(|_| id != Some(ComponentId::Worker));
         item.remedy = remedy(
-            if id == ComponentId::Worker {
+            if id == Some(ComponentId::Worker) {
                 "upgrade when an outage is acceptable. The chart uses Recreate because two \
                     versions of its API conflict"
-            } else if info.loss == Loss::Served {
+            } else if served {
                 "use RollingUpdate, which runs two versions of its API during an upgrade. Or \
                     use --accept strategy-recreate"
             } else {
@@ -111,7 +122,7 @@ pub fn surge_port(facts: &Facts<'_>) -> Vec<Finding> {
             "the rollout, and with it the upgrade, does not finish on its own".to_owned();
         let key = workload.values_key(facts, |home, id, _| values::strategy(home, id, "Recreate"));
         item.remedy = remedy(
-            "let the rollout stop an old pod before it starts a new one, or add a node:",
+            old_pod_first(workload),
             Some(make_room(facts, &workload.reference(), &workload.key.namespace, "strategy")),
             key,
         );
@@ -162,6 +173,13 @@ fn beside_themselves(facts: &Facts<'_>) -> Vec<Finding> {
         .collect()
 }
 
+fn old_pod_first(workload: &Workload<'_>) -> &'static str {
+    match workload.desired {
+        Some(1) => "add a node, or accept an outage in each rollout and stop the only pod first:",
+        _ => "let the rollout stop an old pod before it starts a new one, or add a node:",
+    }
+}
+
 /// Lets an old pod go first; `strategy` is the field that says how the kind rolls out.
 fn make_room(facts: &Facts<'_>, workload: &str, namespace: &str, strategy: &str) -> String {
     let patch = format!(
@@ -198,7 +216,7 @@ pub fn stalls(facts: &Facts<'_>) -> Vec<Finding> {
         .so("the new pod stays Pending. The old ones keep running, and the \
             upgrade does not finish on its own")
         .fix(remedy(
-            "let the rollout stop an old pod before it starts a new one, or add a node:",
+            old_pod_first(workload),
             Some(make_room(facts, &workload.reference(), &workload.key.namespace, "strategy")),
             None,
         ));

@@ -1,0 +1,20 @@
+nodes: [n1, n2, n3]
+run:
+  app/web: {on: [n1, n2], deployment: {spec: {strategy: {type: Recreate}}}}
+  app/tool: {on: [n1], deployment: {spec: {strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}}}}
+cases:
+  neither the rollouts nor the PDB that lets both replicas go count as passed:
+    ask: [verify]
+    verdict: safe
+    exit: 0
+    findings: [{strategy-recreate: info}]
+    document:
+      /checks/2/what: replicas run on different nodes
+      /checks/3/code: strategy-recreate
+      /checks/4/what: tolerates its nodes' taints
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: web, namespace: app, generation: 1}
+spec: {maxUnavailable: 2, selector: {matchLabels: {app: web}}}
+status: {observedGeneration: 1, disruptionsAllowed: 2, currentHealthy: 2, desiredHealthy: 0, expectedPods: 2}
