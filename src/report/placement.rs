@@ -252,10 +252,11 @@ impl view::Rows for Components {
         } else if alone.is_empty() {
             "every workload keeps a Ready replica when any one node fails".to_owned()
         } else {
-            format!(
-                "no finding counts against this placement. Only one replica: {}",
-                some_of(&alone, NAMED)
-            )
+            let mut others = doc.components.iter().filter(|component| component.ready > 1);
+            let shared =
+                others.any(|component| component.loss_of_node.iter().any(|loss| loss.left == 0));
+            let what = if shared { "All replicas on one node" } else { "Only one replica" };
+            format!("no finding counts against this placement. {what}: {}", some_of(&alone, NAMED))
         }
     }
 

@@ -37,6 +37,10 @@ pub fn tried(
     };
     let after = |cluster: &Snapshot, commands: &[String]| {
         let changed = what_if::changed(cluster.clone(), commands).ok()?;
+        // Not every view has a finding for a replica that fits nowhere.
+        if pending(&changed) > pending(cluster) {
+            return None;
+        }
         let found = install
             .map(|install| install::find(&changed, Some(install.release), Some(install.namespace)));
         let problems = problems(&assess(&changed, found.as_ref().and_then(Found::one)));
@@ -88,6 +92,10 @@ pub fn tried(
             }
         }
     }
+}
+
+fn pending(cluster: &Snapshot) -> usize {
+    cluster.pods.seen().filter(|pod| pod.node().is_none() && !pod.finished()).count()
 }
 
 fn harmless(after: &Problems, before: &Problems) -> bool {

@@ -27,6 +27,7 @@ pub fn problems(
         let again = also.split(". ").filter(|sentence| first.contains(sentence));
         problems.extend(again.map(|sentence| format!("twice: {sentence}")));
     }
+    problems.extend(foreign_fixes(document));
     let claims = match text(&document["kind"]) {
         "DrainPreflight" => drain(document, &head, &page),
         "DrainPreflights" => each(document),
@@ -77,6 +78,17 @@ fn style(document: &Value, page: &str, objects: &[Value]) -> Vec<String> {
     let sentences = first.iter().flat_map(|line| line.split(". "));
     problems.extend(sentences.filter(hard).map(|sentence| format!("hard sentence: {sentence}")));
     problems
+}
+
+/// Fixes of a view that change something in another namespace than that of their finding.
+fn foreign_fixes(document: &Value) -> impl Iterator<Item = String> {
+    let is_view = ["Placement", "BudgetStatus", "Verification"].contains(&text(&document["kind"]));
+    list(&document["findings"]).iter().filter(move |_| is_view).filter_map(|found| {
+        let command = text(&found["remedy"]["command"]);
+        let namespace = command.split_once(" -n ")?.1.split(' ').next()?;
+        let foreign = namespace != found["object"]["namespace"].as_str()?;
+        foreign.then(|| format!("not a fix for {}: {command}", found["object"]))
+    })
 }
 
 /// Commands and fixes that are printed twice.

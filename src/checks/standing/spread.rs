@@ -85,18 +85,33 @@ pub fn share_node(facts: &Facts<'_>) -> Vec<Finding> {
             remedy("give the cluster another node that takes them", None, None)
         } else {
             item.otherwise = Vec::from_iter(constrain(facts, workload));
-            item.otherwise.push(uncordon(facts, workload).unwrap_or_else(|| {
-                remedy(
-                    "free room on another node, or loosen the pods' scheduling rules",
-                    None,
-                    None,
-                )
-            }));
+            item.otherwise
+                .push(uncordon(facts, workload).unwrap_or_else(|| by_hand(facts, workload, node)));
             move_one(facts, workload, pods)
         };
         found.push(item);
     }
     found
+}
+
+/// What is left if no command moves a replica off its node.
+fn by_hand(facts: &Facts<'_>, workload: &Workload<'_>, node: &str) -> Remedy {
+    let loosen = "free room on another node, or loosen the pods' scheduling rules";
+    let Some((labels, spec)) = workload.template else { return Remedy::new(loosen) };
+    let (placement, namespace) = (facts.placement(), &workload.key.namespace);
+    let mut others = scheduling::decide_all(placement, &Incoming { namespace, labels, spec });
+    others.retain(|_, nodes| nodes.iter().any(|other| placement.node(other).name() != node));
+    if others.contains_key(&Decision::Fits) {
+        return Remedy::new(format!(
+            "spread them over {HOSTNAME} with maxSkew 1 and DoNotSchedule"
+        ));
+    }
+    Remedy::new(match others.iter().max_by_key(|(_, nodes)| nodes.len()) {
+        Some((Decision::Refused(refusal), _)) => {
+            format!("{loosen}. The scheduler says: {}", refusal.words)
+        }
+        _ => loosen.to_owned(),
+    })
 }
 
 /// Moves one of these pods away: one that is not Ready, else one that leads nothing, if there is

@@ -1,0 +1,21 @@
+nodes: [n1, n2]
+run:
+  app/web:
+    on: [n1, n2]
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}
+cases:
+  no replica is advised that fits nowhere:
+    ask: [pdb, -A]
+    verdict: unsafe
+    exit: 0
+    document: {/findings/0/remedy/text: "let it allow one eviction at a time:"}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: web, namespace: app, generation: 1}
+spec: {minAvailable: 2, selector: {matchLabels: {app: web}}}
+status: {observedGeneration: 1, disruptionsAllowed: 0, currentHealthy: 2, desiredHealthy: 2, expectedPods: 2}

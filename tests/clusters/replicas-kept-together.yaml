@@ -1,0 +1,23 @@
+nodes: [n1, n2]
+run:
+  app/guard:
+    on: [n2]
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}
+  app/web:
+    on: [n1, n1]
+cases:
+  the fix names what keeps them off the other node:
+    ask: [placement, -A]
+    verdict: at-risk
+    exit: 0
+    document:
+      /findings/0/remedy/text: "free room on another node, or loosen the pods' scheduling rules. The scheduler says: node(s) didn't satisfy existing pods anti-affinity rules"
+  two replicas that only one node takes are not called one:
+    ask: [placement, -A, --with, "kubectl taint node n2 own=guard:NoSchedule"]
+    verdict: safe
+    exit: 0
+    document: {/headline/text: "No finding counts against this placement. All replicas on one node: app/guard, app/web."}
