@@ -110,11 +110,21 @@ pub struct BlockedNode {
     /// What stands in the way.
     pub object: Option<ObjectRef>,
     pub why: String,
+    /// What else stops its drain, and why.
+    #[serde(skip)]
+    pub others: BTreeMap<ObjectRef, String>,
     /// What to do.
     pub remedy: Remedy,
     /// The commands with which it drains; empty where another node's have the same effect.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub ways: Vec<Way>,
+}
+
+impl BlockedNode {
+    /// Whether the same objects block both, so that the same changes let both drain.
+    pub fn blocked_like(&self, other: &Self) -> bool {
+        self.object == other.object && self.others.keys().eq(other.others.keys())
+    }
 }
 
 /// Nodes that are kept apart.
@@ -186,33 +196,8 @@ impl Report for DrainPlan {
                 std::iter::once(Block::Task(text)).chain(commands.collect::<Vec<_>>())
             });
         page.section("To tick", [Block::Ticket(tasks.collect())]);
-        let mut blocked = Table::new(&["BLOCKED", "WHY"], 1);
-        let mut commands: BTreeMap<&String, Vec<String>> = BTreeMap::new();
-        for (place, node) in self.blocked.iter().enumerate() {
-            if let Some(command) = &node.remedy.command {
-                commands.entry(command).or_default().push(node.node.clone());
-            }
-            // The fix of the first is what to do.
-            let earlier = self.blocked[..place].iter().find(|other| other.why == node.why);
-            let why = earlier
-                .map_or_else(|| node.why.clone(), |other| format!("the same as {}", other.node));
-            let new = place > 0
-                && earlier.is_none()
-                && self.blocked[..place].iter().all(|other| other.remedy != node.remedy);
-            let result = node.ways.first().map(|way| format!(" {RESULT}: {}", ways::result(way)));
-            let fix =
-                new.then(|| format!("fix: {}{}", node.remedy.to_do(), result.unwrap_or_default()));
-            blocked.push(
-                vec![Cell::new(&node.node).tinted(Some(Tint::Bad)), Cell::new(why)],
-                Vec::from_iter(fix),
-            );
-        }
-        page.section("Blocked", [blocked.into()]);
-        let fixes = commands.into_iter().map(|(command, nodes)| Block::Command {
-            label: format!("For {}", some_of(&nodes, NAMED)),
-            command: command.clone(),
-        });
-        page.section("Fixes", fixes);
+        page.section("Blocked", [blocked(&self.blocked).into()]);
+        page.section("Fixes", fixes(&self.blocked));
         for node in &self.blocked {
             page.section(
                 "",
@@ -268,6 +253,59 @@ impl Report for DrainPlan {
     fn script(&self) -> Option<String> {
         Some(super::plan_script::script(self))
     }
+}
+
+fn blocked(nodes: &[BlockedNode]) -> Table {
+    let mut table = Table::new(&["BLOCKED", "WHY"], 1);
+    for (place, node) in nodes.iter().enumerate() {
+        let (name, earlier) = (Cell::new(&node.node).tinted(Some(Tint::Bad)), &nodes[..place]);
+        if let Some(same) =
+            earlier.iter().find(|other| other.why == node.why && other.blocked_like(node))
+        {
+            table.push(vec![name, Cell::new(format!("the same as {}", same.node))], Vec::new());
+            continue;
+        }
+        let mut notes =
+            Vec::from_iter(node.others.values().take(NAMED).map(|why| format!("also: {why}")));
+        // The fix of the first is what to do.
+        if place > 0 && earlier.iter().all(|other| other.remedy != node.remedy) {
+            let result = node.ways.first().map(|way| format!(" {RESULT}: {}", ways::result(way)));
+            notes.push(format!("fix: {}{}", node.remedy.to_do(), result.unwrap_or_default()));
+        }
+        table.push(vec![name, Cell::new(why_blocked(node, nodes))], notes);
+    }
+    table
+}
+
+/// With the namespace, if an object of the same name in another one blocks a node, too.
+fn why_blocked(node: &BlockedNode, all: &[BlockedNode]) -> String {
+    let Some(ObjectRef { name, namespace: Some(namespace), .. }) = &node.object else {
+        return node.why.clone();
+    };
+    let mut objects = all.iter().filter_map(|other| other.object.as_ref());
+    match objects.any(|other| other.name == *name && other.namespace.as_ref() != Some(namespace)) {
+        true => format!("in {namespace}, {}", node.why),
+        false => node.why.clone(),
+    }
+}
+
+/// The commands for nodes that have no way out in the plan.
+fn fixes(nodes: &[BlockedNode]) -> Vec<Block> {
+    let mut commands: BTreeMap<&String, Vec<String>> = BTreeMap::new();
+    for node in nodes {
+        if let Some(command) = &node.remedy.command {
+            commands.entry(command).or_default().push(node.node.clone());
+        }
+    }
+    let mut blocks = Vec::from_iter(commands.into_iter().map(|(command, nodes)| Block::Command {
+        label: format!("For {}", some_of(&nodes, NAMED)),
+        command: command.clone(),
+    }));
+    if !blocks.is_empty() && nodes.iter().any(|node| !node.ways.is_empty()) {
+        let more = "That may not be enough. `drain-preflight NODE` looks for all commands, and those that undo them.";
+        blocks.push(Prose::text(more).into());
+    }
+    blocks
 }
 
 fn way_out(node: &str, way: &Way) -> Vec<Block> {

@@ -32,14 +32,14 @@ use crate::checks::drain::preflight::{self, Request};
 use crate::cluster::answers::Answers;
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Helps, ObjectRef, Remedy, Severity, Verdict};
+use crate::findings::finding::{Certainty, Finding, Helps, Remedy, Severity, Verdict};
 use crate::findings::outcome::DrainOutcome;
 use crate::gpustack::install::Found;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::report;
 use crate::report::document::{DrainPreflight, Way, WorkloadLoss};
 use crate::report::downtime::Downtime;
-use crate::report::drain_plan::DrainPlan;
+use crate::report::drain_plan::{BlockedNode, DrainPlan};
 use crate::simulation::before::Before;
 use crate::text::harmless;
 
@@ -350,10 +350,10 @@ pub fn add_to_plan(
     found: &Found<'_>,
     request: &Request,
 ) {
-    let mut solved: Vec<(Option<ObjectRef>, Remedy)> = Vec::new();
+    let mut solved: Vec<BlockedNode> = Vec::new();
     for blocked in &mut plan.blocked {
-        if let Some((_, remedy)) = solved.iter().find(|(cause, _)| *cause == blocked.object) {
-            blocked.remedy = remedy.clone();
+        if let Some(same) = solved.iter().find(|known| known.blocked_like(blocked)) {
+            blocked.remedy = Remedy::new(format!("the same as for {}", same.node));
             continue;
         }
         if solved.len() == CAUSES {
@@ -370,8 +370,7 @@ pub fn add_to_plan(
         };
         blocked.remedy = Remedy { text, ..Remedy::default() };
         blocked.ways = document.ways;
-        let same = format!("the same as for {node}");
-        solved.push((blocked.object.clone(), Remedy { text: same, ..Remedy::default() }));
+        solved.push(blocked.clone());
     }
 }
 

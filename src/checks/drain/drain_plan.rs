@@ -31,6 +31,7 @@ use crate::report::drain_plan::{
 use crate::simulation::before::Before;
 use crate::simulation::successor::{self, Changes};
 
+use super::ending::CAUSES;
 use super::in_turn;
 use super::preflight::{self, Request, Wanted};
 
@@ -510,8 +511,12 @@ fn blocked_node(node: String, document: &DrainPreflight) -> BlockedNode {
         (DrainOutcome::Finishes, Some(cause)) => cause.message.clone(),
         _ => document.drain.why.clone(),
     };
+    let stops =
+        document.findings.iter().filter(|finding| ends(finding) && CAUSES.contains(&finding.code));
+    let others = stops.filter(|finding| cause.is_none_or(|cause| cause.object != finding.object));
     BlockedNode {
         node,
+        others: others.map(|finding| (finding.object.clone(), finding.message.clone())).collect(),
         code: cause.map(|finding| finding.code),
         object: cause.map(|finding| finding.object.clone()),
         why,
