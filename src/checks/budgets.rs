@@ -1,12 +1,18 @@
 //! What findings about disruption budgets share, whether a drain meets them or they are wrong
 //! before any.
 
-use crate::cluster::objects::PodDisruptionBudget;
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use crate::cluster::objects::{Pod, PodDisruptionBudget};
+use crate::cluster::snapshot::Snapshot;
 use crate::findings::codes::Code;
 use crate::findings::drained_by::DrainedBy;
 use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
 use crate::findings::kubectl::Kubectl;
-use crate::report::words::{NAMED, some_in_words};
+use crate::kubernetes::allowance::{self, Review};
+use crate::kubernetes::eviction;
+use crate::report::words::{NAMED, counted, some_in_words};
 
 use super::{finding, listed, object};
 
@@ -66,6 +72,7 @@ pub fn uncomputable(
 
 /// `pdb-overlap` of the budgets with these names, of which there are at least two.
 pub fn overlap(
+    snapshot: &Snapshot,
     kubectl: &Kubectl,
     by: DrainedBy,
     namespace: &str,
@@ -75,7 +82,7 @@ pub fn overlap(
 ) -> Finding {
     let all = some_in_words(names, NAMED);
     let message = format!("PDBs {all} select the same pods, whose evictions always fail");
-    let delete = ["delete", "pdb"].into_iter().chain(names[1..].iter().map(String::as_str));
+
     finding(
         Code::PdbOverlap,
         severity,
@@ -85,10 +92,29 @@ pub fn overlap(
     )
     .fact(format!("each selects {}", listed(pods)))
     .so(format!("the eviction API answers 500, whatever the PDBs allow, and {} fails", by.title))
-    .fix(
-        Remedy::new(format!("narrow their selectors, or delete all but PDB {}:", names[0]))
-            .command(kubectl.line(delete.chain(["-n", namespace]))),
-    )
+    .fix(keep_one(snapshot, kubectl, namespace, names))
+}
+
+/// Keeps the budget that can allow an eviction and protects the most pods.
+fn keep_one(snapshot: &Snapshot, kubectl: &Kubectl, namespace: &str, names: &[String]) -> Remedy {
+    let budgets =
+        Vec::from_iter(names.iter().filter_map(|name| snapshot.budgets.find(namespace, name)));
+    let (reviews, _) = allowance::reviews(snapshot, &budgets);
+    let best = reviews.iter().min_by_key(|review| {
+        (review.can_ever_allow() == Some(false), Reverse(review.pods().count()))
+    });
+    let kept = best.map_or(&names[0], |review| &review.budget.metadata.name);
+    let deleted = Vec::from_iter(names.iter().filter(|name| *name != kept).map(String::as_str));
+    let left = snapshot.budgets.seen_in(namespace).iter();
+    let left = left.filter(|budget| !deleted.contains(&budget.metadata.name.as_str()));
+    let pods = reviews.iter().flat_map(Review::pods);
+    let exposed = pods.filter(|pod| !left.clone().any(|budget| eviction::selects(budget, pod)));
+    let cost = match BTreeSet::from_iter(exposed.map(Pod::key)).len() {
+        0 => String::new(),
+        pods => format!(", which leaves {} without a PDB", counted(pods, "pod")),
+    };
+    Remedy::new(format!("narrow their selectors, or delete all but PDB {kept}{cost}:"))
+        .command(kubectl.line([&["delete", "pdb"], &deleted[..], &["-n", namespace]].concat()))
 }
 
 /// `pdb-stale`.

@@ -20,12 +20,14 @@ pub struct Drainer {
     pub limit: Limit,
     /// What comes then.
     pub end: End,
+    /// Whether a node that it skips stays cordoned.
+    pub keeps_cordon: bool,
     /// The pods that it takes.
     pub pods: Pods,
     /// In which order they go.
     pub order: Order,
-    /// How many nodes it drains at a time.
-    pub at_once: usize,
+    /// The percentage of its nodes that it drains at a time. It always drains one at least.
+    pub percent_at_once: usize,
     /// Whether a new node comes, and when.
     pub new_node: NewNode,
     /// What becomes of the old one.
@@ -171,7 +173,8 @@ impl Drainer {
         end: End::Never,
         pods: Pods::All,
         order: Order::Together,
-        at_once: 1,
+        percent_at_once: 0,
+        keeps_cordon: false,
         new_node: NewNode::None,
         old_node: OldNode::Returns,
         cordons_all: false,
@@ -234,7 +237,11 @@ impl Drainer {
             OldNode::Gone => Afterwards::Deleted,
             OldNode::Wiped | OldNode::Returns => Afterwards::Returns,
         };
-        DrainedBy { title: self.title, afterwards }
+        DrainedBy {
+            title: self.title,
+            afterwards,
+            skips: self.end == End::Skips && !self.keeps_cordon,
+        }
     }
 }
 

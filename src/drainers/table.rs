@@ -365,6 +365,7 @@ pub static DRAINERS: &[Drainer] = &[
         patience: Some(0),
         end: End::Breaks,
         pods: Pods::Killed,
+        percent_at_once: 100,
         says: "",
         settings: &[],
         open: &[],
@@ -486,6 +487,7 @@ pub static DRAINERS: &[Drainer] = &[
         title: "a driver upgrade of the GPU operator",
         patience: Some(5),
         end: End::Skips,
+        keeps_cordon: true,
         pods: Pods::Accelerated,
         says: "the node's label nvidia.com/gpu-driver-upgrade-state=upgrade-failed; it stays \
             cordoned",
@@ -537,6 +539,7 @@ pub static DRAINERS: &[Drainer] = &[
     Drainer {
         name: "kubespray",
         title: "a Kubespray upgrade",
+        percent_at_once: 20,
         patience: Some(24),
         end: End::Fails,
         says: "a failed task of Ansible; the node is uncordoned",

@@ -16,10 +16,28 @@ pub struct DrainedBy {
     /// The subject of a sentence, such as `kubectl drain`.
     pub title: &'static str,
     pub afterwards: Afterwards,
+    /// Whether it gives up on a node that does not drain, and leaves that node in service.
+    pub skips: bool,
 }
 
 impl DrainedBy {
-    pub const KUBECTL: Self = Self { title: "kubectl drain", afterwards: Afterwards::Uncordoned };
+    pub const KUBECTL: Self =
+        Self { title: "kubectl drain", afterwards: Afterwards::Uncordoned, skips: false };
+
+    /// Whether the user runs the drain, and can give it flags.
+    pub fn is_kubectl(self) -> bool {
+        self.afterwards == Afterwards::Uncordoned
+    }
+
+    /// The subject of a sentence about a single step of the drain.
+    pub fn name(self) -> &'static str {
+        if self.is_kubectl() { "kubectl" } else { self.title }
+    }
+
+    /// The state of a node that did not drain.
+    pub fn left(self, node: &str) -> String {
+        format!("{node} stays {}", if self.skips { "in service" } else { "cordoned" })
+    }
 
     /// How long a pod waits that needs the room of these nodes.
     pub fn until_back(self, nodes: &[&str]) -> String {

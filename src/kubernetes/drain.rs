@@ -32,6 +32,8 @@ pub struct DrainFlags {
     pub skip_wait_for_delete_timeout: i64,
     /// What another drainer than kubectl does with some pods.
     pub unlike_kubectl: Option<Exception>,
+    /// The nodes are drained at the same time. kubectl takes one after the other.
+    pub in_parallel: bool,
 }
 
 /// The pods that another drainer than kubectl does not evict.
@@ -145,6 +147,7 @@ impl Default for DrainFlags {
             pod_selector: None,
             skip_wait_for_delete_timeout: 0,
             unlike_kubectl: None,
+            in_parallel: false,
         }
     }
 }

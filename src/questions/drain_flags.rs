@@ -88,6 +88,7 @@ impl KubectlDrainFlags {
                 .map_err(|error| Failure::usage(format!("--pod-selector: {error}"), None))?,
             skip_wait_for_delete_timeout: self.skip_wait_for_delete_timeout,
             unlike_kubectl: None,
+            in_parallel: false,
         })
     }
 

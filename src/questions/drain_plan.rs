@@ -47,9 +47,9 @@ pub struct DrainPlanArgs {
     #[arg(short = 'l', long, value_name = "SELECTOR", value_parser = selector)]
     pub selector: Option<LabelSelector>,
 
-    /// Drain up to this many together
-    #[arg(long, default_value_t = 1, value_parser = clap::builder::RangedU64ValueParser::<usize>::new().range(1..), value_name = "N")]
-    pub max_unavailable: usize,
+    /// Drain up to this many together (default 1, or as --by does)
+    #[arg(long, value_parser = clap::builder::RangedU64ValueParser::<usize>::new().range(1..), value_name = "N")]
+    pub max_unavailable: Option<usize>,
 
     /// Predict another drainer: eks, gke, karpenter, …
     #[arg(long, value_parser = by::drainer(), ignore_case = true, hide_possible_values = true, value_name = "NAME")]
@@ -133,9 +133,7 @@ impl DrainPlanArgs {
         if !self.nodes.is_empty() || self.selector.is_some() {
             words.extend(nodes.iter().cloned());
         }
-        if self.max_unavailable > 1 {
-            words.push(format!("--max-unavailable={}", self.max_unavailable));
-        }
+        words.extend(self.max_unavailable.map(|most| format!("--max-unavailable={most}")));
         words.extend(self.by.map(|drainer| format!("--by={}", drainer.name)));
         words.extend(self.drain.words());
         words
@@ -205,13 +203,14 @@ impl Question for DrainPlanArgs {
         };
         let _working = Progress::new("planning the drains", Instant::now());
         if let Some(drainer) = by::other(self.by) {
-            let at_once = Some(self.max_unavailable).filter(|number| *number > 1);
+            let at_once = self.max_unavailable;
             let asked = Asked { drainer, request: &request, at_once, brief: false };
             let document = runs::assess(snapshot, found, &asked);
             let verdict = document.verdict;
             return Ok((Planned::Run(Box::new(document)), verdict));
         }
-        let mut document = drain_plan::assess(snapshot, &request, self.max_unavailable);
+        let mut document =
+            drain_plan::assess(snapshot, &request, self.max_unavailable.unwrap_or(1));
         if self.output.output.shows_ways() {
             ways::add_to_plan(&mut document, snapshot, found, &request);
         }

@@ -11,7 +11,7 @@ use crate::findings::outcome::DrainOutcome;
 
 use super::accepted::{accepted, reminder};
 use super::document::{DrainResult, EvictionRow, Header, Span, Way, WorkloadLoss};
-use super::downtime::Downtime;
+use super::downtime::{Downtime, clauses};
 use super::hindrance::Hindrance;
 use super::page::{self, Block, Headline, Page, Prose, RESULT, Report, TO_DO};
 use super::style::Tint;
@@ -231,7 +231,7 @@ impl Report for DrainerRun {
             others.for_each(|item| item.remedy = Remedy::default());
         }
         page.items(items);
-        if let Some(finding) = lost(self).or(Finding::deciding(&self.findings))
+        if let Some(finding) = to_fix(self)
             && self.ways.is_empty()
             && !wide
         {
@@ -239,14 +239,7 @@ impl Report for DrainerRun {
         }
         page.not_assessed(&self.not_assessed);
         page.assumed(&self.header.assumed);
-        page.section(
-            "",
-            [Prose::text(format!(
-                "Predicted for {}. For your own drain, use --by kubectl.",
-                self.by.title
-            ))
-            .into()],
-        );
+        page.section("", [Prose::text(predicted_for(self)).into()]);
         page
     }
 
@@ -301,9 +294,13 @@ impl DrainerRun {
                     .per_node
                     .iter()
                     .filter(|node| node.outcome != DrainOutcome::Finishes);
-                let nodes: Vec<String> = stops.map(|node| node.node.clone()).collect();
+                let nodes: Vec<String> = stops.clone().map(|node| node.node.clone()).collect();
+                let (same, others): (Vec<_>, Vec<_>) =
+                    stops.partition(|node| node.why.as_ref() == Some(&self.drain.why));
+                let first = same.first().filter(|_| !others.is_empty());
+                let on = first.map(|node| format!("on {}, ", node.node)).unwrap_or_default();
                 format!(
-                    "{who} {} {}{after}: {why}",
+                    "{who} {} {}{after}: {on}{why}",
                     verb("leaves out", "leave out"),
                     some_of(&nodes, NAMED)
                 )
@@ -324,6 +321,10 @@ impl DrainerRun {
                 format!("{who} {finishes}, but deletes {all} {how}{after}")
             }
             _ if self.verdict == Verdict::Safe => {
+                // An outage that is accepted, or short and only possible, leaves the verdict safe.
+                if let Some(down) = clauses(&self.downtime()).first() {
+                    return format!("{who} {finishes}, but {down}");
+                }
                 let kept = "no workload loses its last Ready pod";
                 match self.extra_nodes {
                     0 => format!("{who} {finishes}, and {kept}"),
@@ -369,7 +370,7 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
         notes
             .push(Prose::labelled(TO_DO, format!("before it begins, {steps} ({commands} below).")));
         notes.push(Prose::labelled(RESULT, ways::result(way)));
-    } else if let Some(finding) = lost(doc).or(Finding::deciding(&doc.findings))
+    } else if let Some(finding) = to_fix(doc)
         && !finding.remedy.text.is_empty()
     {
         notes.push(Prose::labelled(TO_DO, finding.remedy.to_do()));
@@ -388,6 +389,21 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
         text,
         notes,
     }
+}
+
+fn predicted_for(doc: &DrainerRun) -> String {
+    let batch = doc.steps.first().filter(|_| doc.nodes.len() > 1).map(|step| step.nodes.len());
+    let batch =
+        batch.map(|nodes| format!(", {} at a time", counted(nodes, "node"))).unwrap_or_default();
+    format!("Predicted for {}{batch}. For your own drain, use --by kubectl.", doc.by.title)
+}
+
+/// The finding whose fix is the thing to do: lost data, else the one that the first line names.
+fn to_fix(doc: &DrainerRun) -> Option<&Finding> {
+    let named =
+        doc.findings.iter().find(|finding| finding.counts() && finding.message == doc.drain.why);
+    let worst = Finding::deciding(&doc.findings)?;
+    lost(doc).or(named.filter(|named| named.severity == worst.severity)).or(Some(worst))
 }
 
 /// That data is lost: no other advice may come first.
@@ -437,6 +453,8 @@ fn steps(doc: &DrainerRun, wide: bool) -> Table {
         let tint = (step.outcome != DrainOutcome::Finishes).then_some(Tint::Bad);
         let outcome = match (step.outcome, step.certainty) {
             (DrainOutcome::Finishes, _) => "finishes".to_owned(),
+            (_, Certainty::Certain) if doc.by.end == "skips" => "left out".to_owned(),
+            (_, Certainty::Possible) if doc.by.end == "skips" => "may be left out".to_owned(),
             (_, Certainty::Certain) => "stops it".to_owned(),
             (_, Certainty::Possible) => "may stop it".to_owned(),
         };

@@ -52,7 +52,8 @@ pub fn assess(snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> Drai
     let arena = Arena::new();
     let mut run = Run::new(snapshot, found, asked, &arena);
     if refusing.is_empty() {
-        let at_once = asked.at_once.unwrap_or(asked.drainer.at_once);
+        let by_default = asked.request.nodes.len() * drainer.percent_at_once / 100;
+        let at_once = asked.at_once.unwrap_or(by_default.max(1));
         turns = asked.request.nodes.chunks(at_once).map(|nodes| run.turn(nodes)).collect();
     }
     let first = turns.iter().position(|turn| turn.end == Some(Certainty::Certain));
@@ -212,8 +213,8 @@ impl<'a> Run<'a> {
             forced: Vec::new(),
         };
         match (end, drainer.end) {
-            (None, _) => self.go_on(before, after, nodes),
-            (Some(_), End::Breaks) => {
+            // Pods that are killed all go together, even if their PDB would let them go in turn.
+            (_, End::Breaks) if end.is_some() || drainer.pods == Pods::Killed => {
                 let stays = |row: &&EvictionRow| matches!(row.action, Action::Stuck | Action::Fail);
                 turn.forced = turn.document.evictions.iter().filter(stays).cloned().collect();
                 let (document, after) = self.judge(&before, nodes, true);
@@ -222,7 +223,7 @@ impl<'a> Run<'a> {
                 turn.end = None;
                 self.go_on(before, after, nodes);
             }
-            (Some(Certainty::Possible), _) => self.go_on(before, after, nodes),
+            (None | Some(Certainty::Possible), _) => self.go_on(before, after, nodes),
             (Some(Certainty::Certain), _) => self.now = untouched,
         }
         turn
@@ -236,6 +237,7 @@ impl<'a> Run<'a> {
     ) -> (DrainPreflight, Option<Changes>) {
         let mut request = Request { nodes: nodes.to_vec(), ..self.request.clone() };
         request.flags.disable_eviction = forced;
+        request.flags.in_parallel = nodes.len() > 1;
         if forced {
             // Those that it waited for go, too.
             request.flags.unlike_kubectl = None;

@@ -389,7 +389,14 @@ fn told(asked: &Asked<'_>, setting: &Setting, stopped: &[&Turn], end: &End<'_>) 
                 annotation("cluster.x-k8s.io/cluster-namespace").unwrap_or("NAMESPACE"),
             )
     };
-    let words: Vec<String> = setting.command.split_whitespace().map(filled).collect();
+    let mut words = Vec::new();
+    for word in setting.command.split_whitespace() {
+        words.push(filled(word));
+        // kubectl takes all nodes in one command.
+        if word == "{node}" && words[0] == "kubectl" {
+            words.extend(stopped.iter().flat_map(|turn| &turn.nodes).skip(1).cloned());
+        }
+    }
     let command = match words.as_slice() {
         [] => None,
         // That of another cluster is not reached with these flags.

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::checks::drain::preflight::{self, Request};
 use crate::checks::drain::stuck::without_awaited;
 use crate::cluster::snapshot::Snapshot;
+use crate::drainers::Pods;
 use crate::findings::finding::Certainty;
 use crate::findings::outcome::DrainOutcome;
 use crate::gpustack::install::Found;
@@ -107,7 +108,8 @@ impl Tried {
         let mut reasons = Vec::new();
         let mut better = self.clone();
         for node in nodes.into_iter().take(MOST) {
-            let request = alone(node, asked);
+            let mut request = alone(node, asked);
+            request.flags.disable_eviction = asked.drainer.pods == Pods::Killed;
             let mut drain = preflight::assess(&better.cluster, found, &request);
             ways::add(&mut drain, &better.cluster, found, &request);
             extended(&mut reasons, drain.no_way_out);

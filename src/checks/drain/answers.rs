@@ -56,12 +56,14 @@ pub fn denied_evictions(context: &Context<'_>) -> Vec<Finding> {
         .shown_by(vec![format!("it answers {status} to the same request as a dry run")])
         .so(match certainty {
             Certainty::Possible => format!(
-                "if the eviction stays rejected, {}, and {node} stays cordoned",
-                context.waits()
+                "if the eviction stays rejected, {}, and {}",
+                context.waits(),
+                context.by.left(node)
             ),
             Certainty::Certain => format!(
-                "{} ends with an error, and {node} stays cordoned with these pods",
-                context.by.title
+                "{} ends with an error, and {} with these pods",
+                context.by.title,
+                context.by.left(node)
             ),
         })
         .fix(Remedy::new(

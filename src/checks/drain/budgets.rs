@@ -121,7 +121,12 @@ fn blocking_budget(context: &Context<'_>, index: BudgetId, entry: &Budget<'_>) -
     let item = about(Code::PdbBlocksDrain, message).shown_by(evidence);
     Some(match late {
         true => item
-            .so(format!("kubectl stops. {node} stays cordoned with {}", listed(&pods)))
+            .so(format!(
+                "{} stops. {} with {}",
+                context.by.name(),
+                context.by.left(node),
+                listed(&pods)
+            ))
             .fix(Remedy::new("raise --timeout, so that each replacement has time to become Ready")),
         false => item
             .so(refusal_consequence(context, node, &pods))
@@ -131,7 +136,12 @@ fn blocking_budget(context: &Context<'_>, index: BudgetId, entry: &Budget<'_>) -
 
 fn refusal_consequence(context: &Context<'_>, node: &str, pods: &[String]) -> String {
     let keep = if pods.len() == 1 { "keeps" } else { "keep" };
-    format!("{}. {node} stays cordoned, and {} {keep} running on it", context.waits(), listed(pods))
+    format!(
+        "{}. {}, and {} {keep} running on it",
+        context.waits(),
+        context.by.left(node),
+        listed(pods)
+    )
 }
 
 /// Whether a replacement under the budget waits for a node.
@@ -370,6 +380,7 @@ pub fn overlapping(context: &Context<'_>) -> Vec<Finding> {
         let (namespace, node) = (&first.pod.metadata.namespace, trace.model.node_of(first));
         found.push(
             budgets::overlap(
+                context.snapshot,
                 context.kubectl,
                 context.by,
                 namespace,

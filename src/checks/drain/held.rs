@@ -76,7 +76,7 @@ fn held_pod(
     .on(trace.model.node_of(candidate))
     .so(match trace.model.flags.skip_wait_for_delete_timeout {
         0 => format!("the pod is never deleted, so {}", context.waits()),
-        _ => "kubectl skips the pod and leaves it Terminating".to_owned(),
+        _ => format!("{} skips the pod and leaves it Terminating", context.by.name()),
     })
     .fix(remedy.command(command));
     if !candidate.pod.metadata.finalizers.is_empty() {
@@ -204,7 +204,10 @@ fn silent_node(context: &Context<'_>, turn: usize, pods: &[String]) -> Finding {
         "the node's Ready condition is Unknown".to_owned(),
         format!("on the node: {}", listed(pods)),
     ])
-    .so("evictions are accepted, and kubectl waits for pods that no kubelet stops")
+    .so(format!(
+        "evictions are accepted, and {} waits for pods that no kubelet stops",
+        context.by.name()
+    ))
     .fix(context.machine_gone(node))
 }
 

@@ -132,6 +132,7 @@ impl Context<'_> {
     /// How long kubectl waits for what does not end.
     fn waits(&self) -> String {
         match self.trace.model.flags.timeout {
+            None if self.by.skips => format!("{} leaves the node out", self.by.title),
             None => format!("{} retries until you stop it", self.by.title),
             Some(timeout) => format!("{} stops after {}", self.by.title, rounded(timeout)),
         }

@@ -40,16 +40,17 @@ fn refused_node(context: &Context<'_>, turn: usize) -> Vec<Finding> {
     });
     let evidence =
         reasons.iter().map(|(reason, pods)| format!("{}: {}", reason.words(), pods.join(", ")));
+    let who = if context.by.is_kubectl() { "kubectl" } else { "The drain" };
     let item = finding(
         Code::DrainRefused,
         severity,
         certainty,
         object("Node", "", node),
-        format!("{}. kubectl evicts nothing from {node}", says.collect::<Vec<_>>().join(". ")),
+        format!("{}. {who} evicts nothing from {node}", says.collect::<Vec<_>>().join(". ")),
     )
     .on(node)
     .shown_by(evidence.collect())
-    .so(format!("kubectl leaves {node} cordoned, with all its pods"))
+    .so(format!("{} leaves {node} cordoned, with all its pods", context.by.name()))
     .fix(match made_by_gpustack {
         true => models::leave_alone(context, node),
         false => add_flags(context, turn, reasons.keys()),
@@ -74,13 +75,17 @@ fn add_flags<'r>(
 ) -> Remedy {
     let flags: BTreeSet<&str> = reasons.map(|reason| reason.flag()).collect();
     let flags = Vec::from_iter(flags).join(" ");
+    let add = match context.by.is_kubectl() {
+        true => format!("add {flags}"),
+        false => format!("configure {} to drain with {flags}", context.by.title),
+    };
     let lost = match lost_for_good(context, turn).as_slice() {
         [] => String::new(),
         lost => format!(". Nothing recreates {}", listed(lost)),
     };
     Remedy::new(match super::operators::needs_no_controller(context, turn) {
-        Some(why) => format!("add {flags}: {why}"),
-        None => format!("add {flags} if you can lose these pods{lost}"),
+        Some(why) => format!("{add}: {why}"),
+        None => format!("{add} if you can lose these pods{lost}"),
     })
 }
 
@@ -163,6 +168,9 @@ fn not_cordoned_node(context: &Context<'_>, turn: usize) -> Finding {
     )
     .on(node)
     .shown_by(vec![format!("kubectl says: error: unable to cordon node {node:?}")])
-    .so("kubectl evicts the pods all the same, and new ones may be scheduled on the node")
+    .so(format!(
+        "{} evicts the pods all the same, and new ones may be scheduled on the node",
+        context.by.name()
+    ))
     .fix(Remedy::new("get the webhook running first, or remove nodes from its rules"))
 }

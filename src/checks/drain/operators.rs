@@ -89,7 +89,7 @@ fn lifted_budget(context: &Context<'_>, entry: &Budget<'_>) -> Option<Finding> {
     item.evidence
         .extend(guard.unless().map(|unless| format!("evictions stay blocked if {unless}")));
     item.consequence =
-        format!("if nothing moves the pod, {}, and {node} stays cordoned", context.waits());
+        format!("if nothing moves the pod, {}, and {}", context.waits(), context.by.left(node));
     let step = guard.steps(first.pod).into_iter().next();
     Some(item.fix(match step {
         // What the nodes before took, no setting of the operator's gives back.
@@ -147,13 +147,17 @@ fn refusing_webhook(context: &Context<'_>, pods: &[CandidateId]) -> Option<Findi
     let steps = operators::of_pod(context.snapshot, first.pod).map(|info| info.steps());
     let step = steps.and_then(|steps| steps.into_iter().next());
     if webhook.retried() {
-        item.consequence =
-            format!("if the pod cannot be moved, {}, and {node} stays cordoned", context.waits());
+        item.consequence = format!(
+            "if the pod cannot be moved, {}, and {}",
+            context.waits(),
+            context.by.left(node)
+        );
         item.remedy = step.map(|step| remedy(context.kubectl, step)).unwrap_or_default();
     } else {
         item.consequence = format!(
-            "{} fails immediately, and {node} stays cordoned with these pods",
-            context.by.title
+            "{} fails immediately, and {} with these pods",
+            context.by.title,
+            context.by.left(node)
         );
         item.remedy.text =
             "drain, and if that fails, drain again once the pod runs on another node:".to_owned();

@@ -306,8 +306,9 @@ pub fn late(context: &Context<'_>) -> Vec<Finding> {
             pod_name(&trace.model.candidates[slowest])
         )])
         .so(format!(
-            "{} fails, though its pods are evicted. {node} stays cordoned",
-            context.by.title
+            "{} fails, though its pods are evicted. {}",
+            context.by.title,
+            context.by.left(node)
         ))
         .fix(Remedy::new(format!(
             "give --timeout more than {seconds} s, and 5 s more for each further \

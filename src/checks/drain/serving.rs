@@ -472,7 +472,10 @@ pub fn blocked_evictions(context: &Context<'_>) -> Vec<Finding> {
         )
         .on(trace.model.node_of(&trace.model.candidates[pods[0]]))
         .shown_by(vec![format!("evictions that it has to approve: {}", listed(&names))])
-        .so("kubectl does not evict these pods, so they stay on the cordoned node")
+        .so(format!(
+            "{} does not evict these pods, so they stay on the cordoned node",
+            context.by.name()
+        ))
         .fix(match trace.model.hooks[hook].backend {
             Some(backend) => more_replicas(context, backend),
             None => Remedy::new("get the webhook running first"),
@@ -514,7 +517,7 @@ pub fn denied_evictions(context: &Context<'_>) -> Vec<Finding> {
         .shown_by(vec![
             "a policy with a binding that denies concerns pods/eviction there".to_owned(),
         ])
-        .so("kubectl does not evict these pods, and the drain fails")
+        .so(format!("{} does not evict these pods, and the drain fails", context.by.name()))
         .fix(Remedy::new("read the policy:").command(context.kubectl.line([
             "get",
             "validatingadmissionpolicies",

@@ -469,7 +469,15 @@ pub fn overlap(facts: &Facts<'_>) -> Vec<Finding> {
         .into_iter()
         .map(|((namespace, budgets), pods)| {
             let names = Vec::from_iter(budgets.into_iter().map(str::to_owned));
-            budgets::overlap(facts.kubectl, DrainedBy::KUBECTL, namespace, &names, UNSAFE, &pods)
+            budgets::overlap(
+                facts.snapshot,
+                facts.kubectl,
+                DrainedBy::KUBECTL,
+                namespace,
+                &names,
+                UNSAFE,
+                &pods,
+            )
         })
         .collect()
 }

@@ -528,6 +528,47 @@ mod tests {
         }
     }
 
+    /// A pod with a random label, hard spread constraints and required terms.
+    fn any_pod(chance: &mut fastrand::Rng) -> String {
+        let app = chance.char('a'..='b');
+        let [spread, apart, near] = [2, 1, chance.usize(..4) / 3].map(|most| {
+            Vec::from_iter((0..chance.usize(..=most)).map(|_| any_term(chance))).join(", ")
+        });
+        let required = "requiredDuringSchedulingIgnoredDuringExecution";
+        format!(
+            "{{metadata: {{labels: {{app: {app}}}}}, spec: {{topologySpreadConstraints: [{spread}], \
+                affinity: {{podAntiAffinity: {{{required}: [{apart}]}}, \
+                podAffinity: {{{required}: [{near}]}}}}}}}}"
+        )
+    }
+
+    /// Reads as a spread constraint, and as an affinity term.
+    fn any_term(chance: &mut fastrand::Rng) -> String {
+        let (key, app) = (["host", "zone"][chance.usize(..2)], chance.char('a'..='b'));
+        let unknown = ["", ", namespaceSelector: {matchLabels: {a: b}}"][chance.usize(..6) / 5];
+        format!(
+            "{{topologyKey: {key}, labelSelector: {{matchLabels: {{app: {app}}}}}, maxSkew: 1, \
+                whenUnsatisfiable: DoNotSchedule{unknown}}}"
+        )
+    }
+
+    #[test]
+    fn nodes_that_are_decided_together_get_what_each_would_get_alone() {
+        for seed in 0..500 {
+            let chance = &mut fastrand::Rng::with_seed(seed);
+            let mut text = String::new();
+            for index in 0..7 {
+                let zone = ["", "zone: p", "zone: q", "zone: r"][chance.usize(..4)];
+                text += &format!("node n{index} {{metadata: {{labels: {{{zone}}}}}}}\n");
+                text += &format!("pod d/p{index} @n{} {}\n", chance.usize(..7), any_pod(chance));
+            }
+            let (snapshot, pod) = (cluster(&text), pod(&any_pod(chance)));
+            let (placement, incoming) = (Placement::new(&snapshot), incoming(&pod));
+            let alone = placement.ids().map(|node| decide_on(&placement, &incoming, node));
+            assert_eq!(decide(&placement, &incoming), Vec::from_iter(alone), "seed {seed}");
+        }
+    }
+
     #[test]
     fn the_placement_changes_without_the_one_it_was_cloned_from() {
         let snapshot = cluster(CLUSTER);

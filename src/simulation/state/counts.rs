@@ -171,9 +171,11 @@ impl<'a> State<'a> {
 
     /// Records how low things are now.
     pub fn note_lows(&mut self, model: &Model<'a>) {
+        // Between drains that run in parallel, only a PDB gives a replacement time to become Ready.
+        let at_best = |all, sure| if model.flags.in_parallel { sure } else { all };
         let ready = self.ready_by_workload(model);
-        for (low, (certain, possible)) in self.workload_lows.iter_mut().zip(ready.iter()) {
-            lower(low, *certain, *possible);
+        for (low, (all, sure)) in self.workload_lows.iter_mut().zip(ready.iter()) {
+            lower(low, at_best(*all, *sure), *sure);
         }
         let mut back = model.controllers.map(|_| (0, 0));
         for replacement in self
@@ -189,7 +191,7 @@ impl<'a> State<'a> {
             let back = entry.controllers.iter().map(|controller| back[*controller]);
             let (all, sure) = back.fold((0, 0), |sum, back| (sum.0 + back.0, sum.1 + back.1));
             let stay = count(entry.others.len() + here);
-            lower(&mut self.backend_lows[index], stay + all, stay + sure);
+            lower(&mut self.backend_lows[index], stay + at_best(all, sure), stay + sure);
         }
     }
 }
