@@ -335,12 +335,8 @@ pub(super) fn seed(play: usize) -> u64 {
 
 /// The moment before the drain, with what is not known of it decided.
 fn start<'a>(model: &Model<'a>, chooser: &mut Chooser) -> State<'a> {
-    let unfamiliar = model.candidates.iter().any(|candidate| {
-        let mut deletion_blockers = candidate.deletion_blockers.iter();
-        deletion_blockers.any(|blocker| {
-            matches!(blocker, DeletionBlocker::Unfamiliar(_) | DeletionBlocker::Overdue)
-        })
-    });
+    let mut blockers = model.candidates.iter().flat_map(|candidate| &candidate.deletion_blockers);
+    let unfamiliar = blockers.any(DeletionBlocker::is_uncertain);
     let disrupted = model.budgets.iter().any(|budget| {
         !budget.budget.status.disrupted_pods.is_empty() || !budget.starting.is_empty()
     });

@@ -9,10 +9,12 @@ use crate::simulation::ids::CandidateId;
 use crate::simulation::state::PodFate;
 use crate::simulation::trace::Outcomes;
 
-use super::Context;
+use super::{Check, Context};
+
+pub(super) const CHECKS: &[Check] = &[denied_evictions];
 
 /// Evictions that admission refuses: one finding for each refusal.
-pub fn denied_evictions(context: &Context<'_>) -> Vec<Finding> {
+fn denied_evictions(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut groups: BTreeMap<(u16, &str), Vec<CandidateId>> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {

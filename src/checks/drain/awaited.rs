@@ -5,13 +5,15 @@ use crate::findings::codes::Code;
 use crate::findings::finding::{Finding, Remedy, Severity};
 use crate::kubernetes::drain::{Exception, Filtered, Kept};
 
-use super::Context;
+use super::{Check, Context};
+
+pub(super) const CHECKS: &[Check] = &[awaited];
 
 /// Tells cluster-autoscaler that a pod may go.
 const MOVABLE: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict=true";
 
 /// Pods that are not evicted, though the node is not free before they are gone.
-pub fn awaited(context: &Context<'_>) -> Vec<Finding> {
+fn awaited(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let awaited = trace.model.candidates.iter().filter_map(|candidate| {
         let Filtered::Keep(Kept::Awaited(why)) = candidate.filtered else { return None };

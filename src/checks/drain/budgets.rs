@@ -19,7 +19,9 @@ use crate::simulation::model::Budget;
 use crate::simulation::state::{PodFate, Progress, State, TerminationGrace};
 use crate::simulation::trace::{FinalState, Trace};
 
-use super::{Context, lasting, operators};
+use super::{Check, Context, lasting, operators};
+
+pub(super) const CHECKS: &[Check] = &[blocking, overlapping, stale, bypassed];
 
 /// The budget's status with every pod under it healthy, and the replicas it would then need to
 /// allow one.
@@ -42,7 +44,7 @@ fn at_best(context: &Context<'_>, index: BudgetId) -> Option<Status> {
 }
 
 /// Budgets that refuse an eviction for ever.
-pub fn blocking(context: &Context<'_>) -> Vec<Finding> {
+fn blocking(context: &Context<'_>) -> Vec<Finding> {
     // A budget that only stands in for one that was not read blocks too: no finding about it is
     // ever shown, as there is none where no such budget is assumed, but the verdicts must differ.
     let budgets = context.trace.model.budgets.with_ids();
@@ -349,7 +351,7 @@ fn room_for_one_more(context: &Context<'_>, entry: &Budget<'_>) -> bool {
 }
 
 /// Pods under more than one budget: the eviction ends with an error.
-pub fn overlapping(context: &Context<'_>) -> Vec<Finding> {
+fn overlapping(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     if trace.model.flags.disable_eviction {
         return Vec::new();
@@ -395,7 +397,7 @@ pub fn overlapping(context: &Context<'_>) -> Vec<Finding> {
 }
 
 /// Budgets whose status lags behind their spec.
-pub fn stale(context: &Context<'_>) -> Vec<Finding> {
+fn stale(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     trace
         .model
@@ -407,7 +409,7 @@ pub fn stale(context: &Context<'_>) -> Vec<Finding> {
 }
 
 /// Budgets that `--disable-eviction` goes past.
-pub fn bypassed(context: &Context<'_>) -> Vec<Finding> {
+fn bypassed(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     if !trace.model.flags.disable_eviction {
         return Vec::new();

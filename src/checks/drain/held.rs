@@ -12,12 +12,14 @@ use crate::simulation::model::{Candidate, DeletionBlocker};
 use crate::simulation::state::PodFate;
 use crate::simulation::trace::{FinalState, Trace};
 
-use super::Context;
 use super::pods::{get, pod_name, pod_ref};
 use super::unanswered::Unanswered;
+use super::{Check, Context};
+
+pub(super) const CHECKS: &[Check] = &[held];
 
 /// `finalizer-holds-pod`, `node-not-responding`, `stuck-terminating`.
-pub fn held(context: &Context<'_>) -> Vec<Finding> {
+fn held(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut found: Vec<Finding> = Vec::new();
     let mut silent: BTreeMap<usize, Vec<String>> = BTreeMap::new();

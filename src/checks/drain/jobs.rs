@@ -12,10 +12,12 @@ use crate::simulation::ids::{CandidateId, ControllerId};
 use crate::simulation::model::Controller;
 use crate::simulation::trace::{Outcomes, Trace};
 
-use super::Context;
+use super::{Check, Context};
+
+pub(super) const CHECKS: &[Check] = &[jobs];
 
 /// `job-interrupted`: one finding per Job.
-pub fn jobs(context: &Context<'_>) -> Vec<Finding> {
+fn jobs(context: &Context<'_>) -> Vec<Finding> {
     let model = &context.trace.model;
     let mut groups: BTreeMap<ControllerId, Vec<CandidateId>> = BTreeMap::new();
     for (index, candidate) in model.candidates.with_ids() {

@@ -7,10 +7,12 @@ use crate::findings::codes::Code;
 use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
 use crate::simulation::ids::{CandidateId, WebhookId};
 
-use super::Context;
+use super::{Check, Context};
+
+pub(super) const CHECKS: &[Check] = &[judged_evictions];
 
 /// Webhooks that are there to judge evictions, and answer: they may refuse.
-pub fn judged_evictions(context: &Context<'_>) -> Vec<Finding> {
+fn judged_evictions(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut groups: BTreeMap<WebhookId, Vec<CandidateId>> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {

@@ -11,8 +11,10 @@ use crate::kubernetes::leases::{self, Holder, HolderForm};
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::report::document::LeaderRow;
 
-use super::{Context, left};
+use super::{Check, Context, left};
 use crate::simulation::ids::{CandidateId, WorkloadId};
+
+pub(super) const CHECKS: &[Check] = &[moving];
 
 /// A leader on a drained node.
 #[derive(Clone, Debug)]
@@ -154,7 +156,7 @@ fn rule(context: &Context<'_>, lease: &Lease) -> Rule {
 }
 
 /// Leaders that move to a running standby.
-pub fn moving(context: &Context<'_>) -> Vec<Finding> {
+fn moving(context: &Context<'_>) -> Vec<Finding> {
     leaders(context)
         .into_iter()
         .filter(|leader| !leader.row.successors.is_empty())

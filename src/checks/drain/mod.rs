@@ -1,6 +1,6 @@
 //! What a drain does: checks of its trace, and the documents made of them.
 //!
-//! A check is a function from [`Context`] to findings, and one line of [`CHECKS`].
+//! A check is a function from [`Context`] to findings, and is listed in `CHECKS` of its file.
 
 mod after;
 mod answers;
@@ -72,40 +72,22 @@ pub struct Context<'a> {
 /// A check.
 pub type Check = for<'a> fn(&Context<'a>) -> Vec<Finding>;
 
-/// The checks of a drain.
-pub const CHECKS: &[Check] = &[
-    answers::denied_evictions,
-    budgets::blocking,
-    budgets::overlapping,
-    budgets::stale,
-    budgets::bypassed,
-    leaders::moving,
-    models::evicted,
-    nodes::refused,
-    nodes::cordoned,
-    nodes::not_cordoned,
-    operators::lifted_budgets,
-    operators::refusing_webhooks,
-    operators::back_by_hand,
-    operators::lost_work,
-    held::held,
-    awaited::awaited,
-    pods::late,
-    pods::unmanaged,
-    pods::local_data,
-    pods::marked,
-    pods::daemon_sets,
-    jobs::jobs,
-    serving::webhooks,
-    serving::blocked_evictions,
-    serving::denied_evictions,
-    judged::judged_evictions,
-    serving::api_services,
-    serving::conversions,
-    serving::services,
-    volumes::detaching,
-    volumes::left_behind,
-    workloads::losses,
+/// The checks of a drain, by their files.
+const CHECKS: &[&[Check]] = &[
+    answers::CHECKS,
+    budgets::CHECKS,
+    leaders::CHECKS,
+    models::CHECKS,
+    nodes::CHECKS,
+    operators::CHECKS,
+    held::CHECKS,
+    awaited::CHECKS,
+    pods::CHECKS,
+    jobs::CHECKS,
+    serving::CHECKS,
+    judged::CHECKS,
+    volumes::CHECKS,
+    workloads::CHECKS,
 ];
 
 impl Context<'_> {

@@ -13,7 +13,9 @@ use crate::report::models::{ModelFate, MovingStep, ServedModel};
 use crate::simulation::ids::CandidateId;
 use crate::simulation::model::Candidate;
 
-use super::Context;
+use super::{Check, Context};
+
+pub(super) const CHECKS: &[Check] = &[evicted];
 
 /// The models on the drained nodes, in the order of the nodes.
 pub fn rows(context: &Context<'_>) -> Vec<ServedModel> {
@@ -59,7 +61,7 @@ fn row(
 }
 
 /// What GPUStack makes of an eviction: one finding for each node and each thing that happens.
-pub fn evicted(context: &Context<'_>) -> Vec<Finding> {
+fn evicted(context: &Context<'_>) -> Vec<Finding> {
     let model = &context.trace.model;
     let rows = rows(context);
     let nodes = (0..model.nodes.len()).map(|turn| model.node_name(turn));

@@ -10,10 +10,12 @@ use crate::operators::{self, Recreation};
 use crate::report::words::some_in_words;
 
 use super::pods::pod_name;
-use super::{Context, models};
+use super::{Check, Context, models};
+
+pub(super) const CHECKS: &[Check] = &[refused, cordoned, not_cordoned];
 
 /// Nodes that kubectl's filters refuse.
-pub fn refused(context: &Context<'_>) -> Vec<Finding> {
+fn refused(context: &Context<'_>) -> Vec<Finding> {
     (0..context.trace.model.nodes.len()).flat_map(|turn| refused_node(context, turn)).collect()
 }
 
@@ -102,7 +104,7 @@ fn lost_for_good(context: &Context<'_>, turn: usize) -> Vec<String> {
 }
 
 /// Nodes that were cordoned before.
-pub fn cordoned(context: &Context<'_>) -> Vec<Finding> {
+fn cordoned(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut found = Vec::new();
     for index in trace.model.placement.cordoned_before().iter() {
@@ -142,7 +144,7 @@ pub fn cordoned(context: &Context<'_>) -> Vec<Finding> {
 }
 
 /// Nodes whose cordon a webhook refuses; kubectl prints that and drains them all the same.
-pub fn not_cordoned(context: &Context<'_>) -> Vec<Finding> {
+fn not_cordoned(context: &Context<'_>) -> Vec<Finding> {
     let turns = context.trace.model.uncordoned().into_iter();
     turns.map(|turn| not_cordoned_node(context, turn)).collect()
 }

@@ -17,7 +17,9 @@ use crate::simulation::model::{Budget, Candidate};
 use crate::simulation::state::PodFate;
 use crate::simulation::trace::Trace;
 
-use super::Context;
+use super::{Check, Context};
+
+pub(super) const CHECKS: &[Check] = &[lifted_budgets, refusing_webhooks, back_by_hand, lost_work];
 
 /// The step as a remedy.
 pub fn remedy(kubectl: &Kubectl, step: Step) -> Remedy {
@@ -54,7 +56,7 @@ fn unblocked_by_operator(trace: &Trace<'_>, index: CandidateId) -> bool {
 }
 
 /// Budgets that hold a pod until their operator has made room.
-pub fn lifted_budgets(context: &Context<'_>) -> Vec<Finding> {
+fn lifted_budgets(context: &Context<'_>) -> Vec<Finding> {
     let budgets = context.trace.model.budgets.iter().filter(|entry| entry.operator_unblocks);
     budgets.filter_map(|entry| lifted_budget(context, entry)).collect()
 }
@@ -101,7 +103,7 @@ fn lifted_budget(context: &Context<'_>, entry: &Budget<'_>) -> Option<Finding> {
 
 /// Operators' webhooks that refuse an eviction: until they have moved the pod, or for good. One
 /// finding for each operator.
-pub fn refusing_webhooks(context: &Context<'_>) -> Vec<Finding> {
+fn refusing_webhooks(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut groups: BTreeMap<&str, Vec<CandidateId>> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
@@ -187,7 +189,7 @@ pub fn needs_no_controller(context: &Context<'_>, turn: usize) -> Option<String>
 
 /// `job-interrupted` of pods that come back without the work that they had under way, where their
 /// owner's other pods hide that.
-pub fn lost_work(context: &Context<'_>) -> Vec<Finding> {
+fn lost_work(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut found = Vec::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
@@ -238,7 +240,7 @@ pub fn ready_by_hand<'a>(context: &Context<'a>) -> Vec<(&'a Pod, &'static str)> 
 }
 
 /// `replica-never-ready` of these.
-pub fn back_by_hand(context: &Context<'_>) -> Vec<Finding> {
+fn back_by_hand(context: &Context<'_>) -> Vec<Finding> {
     ready_by_hand(context)
         .into_iter()
         .filter_map(|(pod, once)| {

@@ -14,7 +14,9 @@ use crate::simulation::ids::CandidateId;
 use crate::simulation::model::Candidate;
 use crate::simulation::state::PodFate;
 
-use super::Context;
+use super::{Check, Context};
+
+pub(super) const CHECKS: &[Check] = &[late, unmanaged, local_data, marked, daemon_sets];
 
 pub(super) fn pod_ref(candidate: &Candidate<'_>) -> ObjectRef {
     object("Pod", &candidate.pod.metadata.namespace, &candidate.pod.metadata.name)
@@ -31,7 +33,7 @@ pub(super) fn get(context: &Context<'_>, candidate: &Candidate<'_>, output: &str
 }
 
 /// `unmanaged-pod`, `orphaned-pod`: gone for good.
-pub fn unmanaged(context: &Context<'_>) -> Vec<Finding> {
+fn unmanaged(context: &Context<'_>) -> Vec<Finding> {
     let candidates = context.trace.model.candidates.with_ids();
     candidates.filter_map(|(index, candidate)| unmanaged_pod(context, index, candidate)).collect()
 }
@@ -139,7 +141,7 @@ fn left_to_gpustack(context: &Context<'_>, item: Finding, candidate: &Candidate<
 }
 
 /// `local-data`: emptyDir volumes that go with their pods; one finding per workload or bare pod.
-pub fn local_data(context: &Context<'_>) -> Vec<Finding> {
+fn local_data(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut groups: BTreeMap<ObjectRef, Vec<&Candidate<'_>>> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
@@ -189,7 +191,7 @@ pub fn local_data(context: &Context<'_>) -> Vec<Finding> {
 }
 
 /// `autoscaler-mark-ignored`: pods that autoscalers were asked to leave alone.
-pub fn marked(context: &Context<'_>) -> Vec<Finding> {
+fn marked(context: &Context<'_>) -> Vec<Finding> {
     const MARKS: [&str; 2] =
         ["cluster-autoscaler.kubernetes.io/safe-to-evict", "karpenter.sh/do-not-disrupt"];
     let candidates = context.trace.model.candidates.with_ids();
@@ -227,7 +229,7 @@ pub fn marked(context: &Context<'_>) -> Vec<Finding> {
 }
 
 /// `daemonset-pods`: what stays on each node.
-pub fn daemon_sets(context: &Context<'_>) -> Vec<Finding> {
+fn daemon_sets(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut found = Vec::new();
     for turn in 0..trace.model.nodes.len() {
@@ -265,7 +267,7 @@ pub fn daemon_sets(context: &Context<'_>) -> Vec<Finding> {
 }
 
 /// Pods that may take longer to end than `--timeout` waits.
-pub fn late(context: &Context<'_>) -> Vec<Finding> {
+fn late(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let Some(timeout) = trace.model.flags.timeout else {
         return Vec::new();

@@ -187,7 +187,7 @@ impl Judged {
             .map(|trace| {
                 let context = context(trace, found, request);
                 let mut findings: Vec<Finding> =
-                    CHECKS.iter().flat_map(|check| check(&context)).collect();
+                    CHECKS.iter().copied().flatten().flat_map(|check| check(&context)).collect();
                 blame_for_the_drain(trace, &mut findings);
                 accept(request, &mut findings);
                 findings

@@ -16,7 +16,10 @@ use crate::simulation::ids::{BackendId, CandidateId, WebhookId};
 use crate::simulation::state::{PodFate, Progress, State};
 use crate::simulation::trace::{FinalState, Outcomes, Trace};
 
-use super::{Context, scalable};
+use super::{Check, Context, scalable};
+
+pub(super) const CHECKS: &[Check] =
+    &[webhooks, blocked_evictions, denied_evictions, api_services, conversions, services];
 
 /// How something stops being served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -281,7 +284,7 @@ fn more_replicas(context: &Context<'_>, backend: BackendId) -> Remedy {
 }
 
 /// Admission webhooks.
-pub fn webhooks(context: &Context<'_>) -> Vec<Finding> {
+fn webhooks(context: &Context<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for (backend, hooks) in by_service(context) {
         if let Some(loss) = loss(context.trace, backend) {
@@ -434,7 +437,7 @@ fn containers(spec: &PodSpec) -> Vec<String> {
 }
 
 /// Webhooks that are called for the evictions themselves.
-pub fn blocked_evictions(context: &Context<'_>) -> Vec<Finding> {
+fn blocked_evictions(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut groups: BTreeMap<WebhookId, Vec<CandidateId>> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
@@ -493,7 +496,7 @@ fn given_up(trace: &Trace<'_>, pods: &[CandidateId]) -> (Outcomes, Vec<String>) 
 }
 
 /// Policies that may deny evictions; one finding per namespace.
-pub fn denied_evictions(context: &Context<'_>) -> Vec<Finding> {
+fn denied_evictions(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut groups: BTreeMap<&str, Vec<CandidateId>> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
@@ -530,7 +533,7 @@ pub fn denied_evictions(context: &Context<'_>) -> Vec<Finding> {
 }
 
 /// Aggregated APIs.
-pub fn api_services(context: &Context<'_>) -> Vec<Finding> {
+fn api_services(context: &Context<'_>) -> Vec<Finding> {
     let apis = context.trace.model.apis.iter();
     lost_by_service(
         context,
@@ -543,7 +546,7 @@ pub fn api_services(context: &Context<'_>) -> Vec<Finding> {
 }
 
 /// Conversion webhooks.
-pub fn conversions(context: &Context<'_>) -> Vec<Finding> {
+fn conversions(context: &Context<'_>) -> Vec<Finding> {
     let definitions = context.trace.model.conversions.iter();
     lost_by_service(
         context,
@@ -607,7 +610,7 @@ fn lost(
 }
 
 /// Plain Services: information only.
-pub fn services(context: &Context<'_>) -> Vec<Finding> {
+fn services(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut found = Vec::new();
     for backend in trace.model.plain_services.iter().copied() {

@@ -14,7 +14,9 @@ use crate::simulation::model::{Candidate, Workload};
 use crate::simulation::state::Progress;
 use crate::simulation::trace::Outcomes;
 
-use super::Context;
+use super::{Check, Context};
+
+pub(super) const CHECKS: &[Check] = &[detaching, left_behind];
 
 /// Labels that tell where a volume is.
 const ZONES: [&str; 2] = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
@@ -102,7 +104,7 @@ fn for_one_pod<'a>(context: &Context<'a>, entry: &Workload<'_>) -> Option<(&'a s
 }
 
 /// Volumes that must leave the drained node before a replacement starts elsewhere.
-pub fn detaching(context: &Context<'_>) -> Vec<Finding> {
+fn detaching(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut found: BTreeMap<(&str, &str), Finding> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
@@ -206,7 +208,7 @@ fn sharing(snapshot: &Snapshot, pod: &Pod, node: &str, claim: &str) -> Vec<Strin
 /// Volumes that are a directory of whichever node their pod is on: the replacement finds another
 /// one elsewhere. Whether that is the same, as on a file system that all nodes share, no object
 /// tells.
-pub fn left_behind(context: &Context<'_>) -> Vec<Finding> {
+fn left_behind(context: &Context<'_>) -> Vec<Finding> {
     let (snapshot, trace) = (context.snapshot, context.trace);
     let mut found: BTreeMap<(&str, &str), Finding> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {

@@ -19,7 +19,9 @@ use crate::simulation::trace::{FinalState, Outcomes, Trace};
 
 use super::causes::{Applies, applying};
 use super::leaders::{self, Leader};
-use super::{Context, operators, preemption};
+use super::{Check, Context, operators, preemption};
+
+pub(super) const CHECKS: &[Check] = &[losses];
 
 /// Pods of a workload that run off the drained nodes at the end.
 pub fn left<'a>(
@@ -197,7 +199,7 @@ fn severity(
 }
 
 /// The losses of all workloads.
-pub fn losses(context: &Context<'_>) -> Vec<Finding> {
+fn losses(context: &Context<'_>) -> Vec<Finding> {
     let leaders = leaders::leaders(context);
     let of_them = OneOfThem::new(context);
     let workloads = context.trace.model.workloads.with_ids();

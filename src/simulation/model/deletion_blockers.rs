@@ -33,6 +33,20 @@ pub enum DeletionBlocker {
     Overdue,
 }
 
+impl DeletionBlocker {
+    /// Whether it is unknown if it ever lets the pod go: the drain is then simulated both ways.
+    pub fn is_uncertain(&self) -> bool {
+        match self {
+            Self::Unfamiliar(_) | Self::Overdue => true,
+            Self::JobTracking
+            | Self::Kueue { .. }
+            | Self::Deletion
+            | Self::Nobody(_)
+            | Self::Node => false,
+        }
+    }
+}
+
 /// What keeps each candidate, and the processes that remove Kueue's finalizer.
 #[derive(Default)]
 pub(super) struct Held {
