@@ -107,6 +107,7 @@ pub fn confirmed(lost: Option<&str>, question: &str, yes: bool) -> Result<bool, 
 mod tests {
     use super::*;
     use crate::checks::drain::preflight::Request;
+    use crate::findings::drained_by::DrainedBy;
     use crate::findings::kubectl::Kubectl;
     use crate::kubernetes::drain::DrainFlags;
     use crate::kubernetes::testing::snapshot;

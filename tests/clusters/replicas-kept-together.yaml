@@ -20,4 +20,4 @@ cases:
     ask: [placement, -A, --with, "kubectl taint node n2 own=guard:NoSchedule"]
     verdict: safe
     exit: 0
-    document: {/headline/text: "No finding counts against this placement. All replicas on one node: app/guard, app/web."}
+    document: {/headline/text: "No finding counts against this placement. All replicas on one node: guard, web."}
