@@ -95,7 +95,7 @@ struct Took {
 
 fn run(command: &mut Command) -> Took {
     let start = Instant::now();
-    let mut child = command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
+    let child = command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
     let usage = child.wait4().unwrap();
     assert!(usage.status.code().is_some_and(|code| code < 2), "{command:?}");
     Took { time: start.elapsed(), memory: usage.rusage.maxrss / 1024 }

@@ -41,6 +41,7 @@ impl Authority {
 
     /// Settings of a TLS server that presents a certificate for the name it is called by.
     pub fn server_config(self: &Arc<Self>) -> Arc<rustls::ServerConfig> {
+        #[allow(deprecated, reason = "the tool uses ring, too")]
         let config =
             rustls::ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
                 .with_safe_default_protocol_versions()

@@ -297,6 +297,7 @@ impl Home {
         let key = KeyPair::generate().expect("a key");
         let certificate = params.self_signed(&key).expect("a certificate");
         fs::write(self.file("own.pem"), certificate.pem()).expect("a file");
+        #[allow(deprecated, reason = "the tool uses ring, too")]
         let config = rustls::ServerConfig::builder_with_provider(Arc::new(
             rustls::crypto::ring::default_provider(),
         ))

@@ -6,7 +6,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use jsonschema::{Resource, Validator};
+use jsonschema::{Registry, Validator};
 use serde_json::Value;
 
 thread_local! {
@@ -22,7 +22,7 @@ pub fn errors(schema: &str, document: &Value) -> Vec<String> {
             .entry(schema.to_owned())
             .or_insert_with(|| validator(schema))
             .iter_errors(document)
-            .map(|error| format!("{}: {error}", error.instance_path))
+            .map(|error| format!("{}: {error}", error.instance_path()))
             .collect()
     })
 }
@@ -39,11 +39,8 @@ pub fn read(schema: &str) -> Value {
 fn validator(schema: &str) -> Validator {
     let common = read("common");
     let name = common["$id"].as_str().expect("an id").to_owned();
-    let common = Resource::from_contents(common).expect("a schema");
-    jsonschema::options()
-        .with_resource(name, common)
-        .build(&read(schema))
-        .expect("the schema is one")
+    let registry = Registry::new().add(name, common).expect("a URI").prepare().expect("a schema");
+    jsonschema::options().with_registry(&registry).build(&read(schema)).expect("the schema is one")
 }
 
 /// Fails the test where the document is not valid.

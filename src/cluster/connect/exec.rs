@@ -9,11 +9,11 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use jiff::Timestamp;
 use kube::config::{ExecAuthCluster, ExecConfig, ExecInteractiveMode};
+use rustls::SignatureScheme;
 use rustls::client::ResolvesClientCert;
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::sign::CertifiedKey;
-use rustls::{SignatureScheme, crypto};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -206,7 +206,7 @@ fn certified(certificate: &str, key: &str) -> Result<CertifiedKey, Box<dyn std::
         return Err("it is not in PEM".into());
     }
     let key = PrivateKeyDer::from_pem_slice(key.as_bytes())?;
-    Ok(CertifiedKey::from_der(chain, key, &crypto::ring::default_provider())?)
+    Ok(CertifiedKey::from_der(chain, key, &super::tls::provider())?)
 }
 
 impl ResolvesClientCert for Plugin {

@@ -6,6 +6,7 @@ use kube::Config;
 use kube::client::ConfigExt;
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::client::{WebPkiServerVerifier, verify_server_name};
+use rustls::crypto::{CryptoProvider, ring};
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use rustls::server::ParsedCertificate;
@@ -14,6 +15,12 @@ use rustls::{
 };
 
 use super::error::{ConnectError, shown};
+
+/// The cryptography that kube is built with.
+#[allow(deprecated, reason = "ring has no post-quantum key exchange, but is quick to build")]
+pub(super) fn provider() -> Arc<CryptoProvider> {
+    Arc::new(ring::default_provider())
+}
 
 /// The certificates of a PEM file. As in Go, one that cannot be read does not matter beside others
 /// that can.
@@ -73,7 +80,8 @@ impl Trusted {
             roots.add(certificate.clone())?;
         }
         Ok(Self {
-            authorities: WebPkiServerVerifier::builder(Arc::new(roots)).build()?,
+            authorities: WebPkiServerVerifier::builder_with_provider(Arc::new(roots), provider())
+                .build()?,
             certificates,
         })
     }
