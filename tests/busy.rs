@@ -8,7 +8,7 @@ mod cluster;
 use std::io::BufWriter;
 use std::process::{Command, Stdio};
 
-use cluster::Busy;
+use cluster::{Busy, Singles};
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;
 use wait4::Wait4;
@@ -21,6 +21,12 @@ fn cluster_of(nodes: usize, full: u32) -> NamedTempFile {
 fn written(busy: Busy) -> NamedTempFile {
     let file = NamedTempFile::new().unwrap();
     busy.write(BufWriter::new(&file)).unwrap();
+    file
+}
+
+fn singles(singles: Singles) -> NamedTempFile {
+    let file = NamedTempFile::new().unwrap();
+    singles.write(BufWriter::new(&file)).unwrap();
     file
 }
 
@@ -78,20 +84,66 @@ fn a_large_drain_is_not_simulated_again_for_each_workload() {
 }
 
 #[test]
+fn a_plan_does_not_look_at_the_whole_namespace_for_each_moved_pod() {
+    let cluster = singles(Singles { nodes: 250, on_each: 32, pending: 0, cordoned: 0 });
+    let each = cpu_seconds(preflight(0, &["--each"], &cluster), 1);
+    let ratio = cpu_seconds(tool(&["drain-plan"], &cluster), 1) / each;
+    assert!(ratio < 18.0, "a plan takes {ratio:.1} times as long as each node alone");
+}
+
+#[test]
+fn many_pending_pods_do_not_hold_up_a_plan() {
+    let plan = |cluster, exit_code| cpu_seconds(tool(&["drain-plan"], &cluster), exit_code);
+    let ratio = plan(singles(Singles::CROWDED), 3) / plan(cluster_of(100, 80), 1);
+    assert!(ratio < 15.0, "7 crowded nodes take {ratio:.1} times as long as 100 ordinary ones");
+}
+
+#[test]
+fn names_do_not_wait_for_the_ways_out() {
+    let cluster = cluster_of(10, 80);
+    let [names, all] = ["-oname", "-ojson"]
+        .map(|format| cpu_seconds(preflight(4, &[format, "--one-by-one"], &cluster), 1));
+    let ratio = names / all;
+    assert!(ratio < 0.7, "names take {ratio:.2} times as long as the document");
+}
+
+#[test]
+fn the_clusters_of_tried_changes_are_not_kept() {
+    let cluster = cluster_of(600, 80);
+    let memory = |mut tool: Command| {
+        tool.stdout(Stdio::null()).spawn().unwrap().wait4().unwrap().rusage.maxrss as f64
+    };
+    let ratio = memory(preflight(1, &[], &cluster)) / memory(tool(&["leases", "-A"], &cluster));
+    assert!(ratio < 1.8, "a preflight needs {ratio:.2} times the memory of reading the cluster");
+}
+
+/// There are more of them than can be tried.
+#[test]
+fn each_note_keeps_its_own_fix() {
+    let document = document(tool(&["placement", "-A"], &cluster_of(50, 80)));
+    let notes = document["findings"].as_array().unwrap();
+    assert!(notes.len() > 100);
+    for note in notes.iter().filter(|note| note["object"]["kind"] == "Deployment") {
+        let name = note["object"]["name"].as_str().unwrap();
+        assert!(note["remedy"]["command"].to_string().contains(name), "{note:#}");
+    }
+}
+
+#[test]
 fn the_way_out_of_a_large_drain_avoids_every_outage() {
     let way = first_way(preflight(8, &[], &cluster_of(100, 80)));
     assert_eq!(way["downtime"], json!([]), "{way:#}");
 }
 
 #[test]
-fn more_replicas_take_no_other_workload_down_until_the_uncordon() {
-    let cluster = written(Busy { nodes: 20, full: 95, seed: 4 });
+fn more_replicas_leave_room_for_the_evicted_pods() {
+    let cluster = written(Busy { nodes: 20, full: 95, seed: 5 });
     let document = document(preflight(2, &[], &cluster));
     let losses = document["losses"].as_array().unwrap().iter();
     let as_it_is = losses.filter(|loss| loss["after"]["least"] == 0).count();
     let downtime = document["ways"][0]["downtime"].as_array().unwrap();
     let long = downtime.iter().filter(|down| down.to_string().contains("uncordon")).count();
-    assert!((1..=as_it_is).contains(&long), "{as_it_is} without changes, and {downtime:#?}");
+    assert!(long < as_it_is, "{as_it_is} without changes, and {downtime:#?}");
 }
 
 #[test]

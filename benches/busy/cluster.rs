@@ -51,35 +51,19 @@ struct Workload {
 
 impl Busy {
     /// Writes it as `kubectl get … -A -o json` does.
-    pub fn write(self, mut out: impl Write) -> io::Result<()> {
-        write!(out, r#"{{"apiVersion":"v1","kind":"List","items":["#)?;
-        let mut before = "";
-        let mut write = |object: Value| {
-            write!(out, "{before}{object}")?;
-            before = ",\n";
-            io::Result::Ok(())
-        };
-        for class in ["system-node-critical", "system-cluster-critical"] {
-            write(object(
-                "scheduling.k8s.io/v1",
-                "PriorityClass",
-                "",
-                class,
-                json!({"value": 2_000_000_000}),
-            ))?;
-        }
-        for team in (0..self.teams()).map(team).chain(["kube-system".to_owned()]) {
-            write(object("v1", "Namespace", "", &team, json!({})))?;
-            write(object("v1", "ServiceAccount", &team, "default", json!({})))?;
-        }
-        (0..self.nodes).map(node).try_for_each(&mut write)?;
-        for name in AGENTS {
-            self.daemon_set(name).into_iter().try_for_each(&mut write)?;
-        }
-        for workload in self.workloads() {
-            workload.objects().into_iter().try_for_each(&mut write)?;
-        }
-        writeln!(out, "]}}")
+    pub fn write(self, out: impl Write) -> io::Result<()> {
+        let classes = ["system-node-critical", "system-cluster-critical"].map(|class| {
+            let body = json!({"value": 2_000_000_000});
+            object("scheduling.k8s.io/v1", "PriorityClass", "", class, body)
+        });
+        let teams = (0..self.teams()).map(team).chain(["kube-system".to_owned()]);
+        let objects = classes
+            .into_iter()
+            .chain(teams.flat_map(|team| namespace(&team)))
+            .chain((0..self.nodes).map(node))
+            .chain(AGENTS.into_iter().flat_map(|name| self.daemon_set(name)))
+            .chain(self.workloads().into_iter().flat_map(|workload| workload.objects()));
+        write_list(objects, out)
     }
 
     fn teams(self) -> usize {
@@ -129,6 +113,72 @@ impl Busy {
         }
         objects
     }
+}
+
+/// One namespace of Deployments that each have a single pod, which requests nothing.
+#[derive(Clone, Copy, Debug)]
+pub struct Singles {
+    pub nodes: usize,
+    /// Pods on each of these nodes, which take 110.
+    pub on_each: usize,
+    pub pending: usize,
+    /// Further nodes that are empty and cordoned.
+    pub cordoned: usize,
+}
+
+impl Singles {
+    /// Full nodes, and almost as many pods that wait for one.
+    pub const CROWDED: Self = Self { nodes: 4, on_each: 110, pending: 400, cordoned: 3 };
+
+    /// Writes it as `kubectl get … -A -o json` does.
+    pub fn write(self, out: impl Write) -> io::Result<()> {
+        let mut nodes = Vec::from_iter((0..self.nodes + self.cordoned).map(node));
+        for node in &mut nodes[self.nodes..] {
+            node["spec"]["unschedulable"] = true.into();
+        }
+        let workloads =
+            (0..self.nodes * self.on_each + self.pending).flat_map(|index| self.workload(index));
+        write_list(nodes.into_iter().chain(namespace(&team(0))).chain(workloads), out)
+    }
+
+    fn workload(self, index: usize) -> Vec<Value> {
+        let node = index / self.on_each;
+        let (name, team, on) = (format!("app-{index}"), team(0), vec![node]);
+        let workload = Workload {
+            name,
+            team,
+            stateful: false,
+            cores: 0,
+            apart: Apart::Nothing,
+            budget: None,
+            on,
+        };
+        let mut objects = workload.objects();
+        for waiting in objects.iter_mut().filter(|_| node >= self.nodes) {
+            if waiting["kind"] == "Pod" {
+                waiting["spec"]["nodeName"].take();
+                waiting["status"] = json!({"phase": "Pending"});
+            } else {
+                waiting["status"] = json!({"observedGeneration": 1, "replicas": 1});
+            }
+        }
+        objects
+    }
+}
+
+fn write_list(objects: impl Iterator<Item = Value>, mut out: impl Write) -> io::Result<()> {
+    write!(out, r#"{{"apiVersion":"v1","kind":"List","items":["#)?;
+    for (index, object) in objects.enumerate() {
+        write!(out, "{}{object}", if index == 0 { "" } else { ",\n" })?;
+    }
+    writeln!(out, "]}}")
+}
+
+fn namespace(name: &str) -> [Value; 2] {
+    [
+        object("v1", "Namespace", "", name, json!({})),
+        object("v1", "ServiceAccount", name, "default", json!({})),
+    ]
 }
 
 impl Workload {

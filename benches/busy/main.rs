@@ -1,8 +1,9 @@
 //! What answers take on ordinary busy clusters: `cargo bench --bench busy`.
 //!
-//! Prints one table: the processor time of each question, reading its file included, and how many
-//! answers are `unknown`. `-- drain each` asks these rows alone; `-- write NODES FULL SEED` prints
-//! a cluster, FULL percent full, for commands by hand.
+//! Prints one table: the processor time of each question, reading its file included, the same with
+//! `-o name`, which searches for no way out, and how many answers are `unknown`. `-- drain each` asks
+//! these rows alone; `-- write NODES FULL SEED` prints a cluster, FULL percent full, for commands by
+//! hand.
 
 #![allow(clippy::unwrap_used)]
 
@@ -14,7 +15,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use cluster::{Busy, node_name};
+use cluster::{Busy, Singles, node_name};
 use serde_json::Value;
 use tempfile::TempDir;
 use wait4::Wait4;
@@ -44,12 +45,14 @@ fn main() {
     let asked = |row: &str| words.is_empty() || words.iter().any(|word| word == row);
     let folder = TempDir::new().unwrap();
     let ordinary = |nodes| file(&folder, Busy { nodes, full: 80, seed: 1 });
-    println!("| row | question | processor time | at most | `unknown` |\n|---|---|---|---|---|");
+    println!(
+        "| row | question | processor time | at most | `-o name` | `unknown` |\n|---|---|---|---|---|---|"
+    );
     if asked("drain") {
         drains(&folder);
     }
     if asked("each") {
-        for (nodes, most) in [(100, 3.0), (300, 12.0)] {
+        for (nodes, most) in [(100, 0.5), (300, 1.0)] {
             row("each", &format!("`--each` of {nodes} nodes"), &["--each"], &ordinary(nodes), most);
         }
     }
@@ -79,13 +82,21 @@ fn main() {
         }
     }
     if asked("plan") {
-        let took = ask(&["drain-plan"], &ordinary(300)).0;
-        print_row("plan", "`drain-plan` of 300 nodes", took, 15.0, "");
+        let crowded = folder.path().join("crowded.json");
+        Singles::CROWDED.write(BufWriter::new(File::create(&crowded).unwrap())).unwrap();
+        for (what, file) in [("300 nodes", ordinary(300)), ("7 crowded nodes", crowded)] {
+            print_row(
+                "plan",
+                &format!("`drain-plan` of {what}"),
+                times(&["drain-plan"], &file),
+                3.0,
+                "",
+            );
+        }
     }
     for view in ["placement", "pdb"].into_iter().filter(|view| asked(view)) {
         for (nodes, most) in [(300, 0.2), (3000, 2.0)] {
-            let file = ordinary(nodes);
-            let took = median(&mut || ask(&[view, "-A"], &file).0);
+            let took = times(&[view, "-A"], &ordinary(nodes));
             print_row(view, &format!("`{view} -A`, {nodes} nodes"), took, most, "");
         }
     }
@@ -109,7 +120,7 @@ fn file(folder: &TempDir, busy: Busy) -> PathBuf {
 
 /// Drains one node of each of many clusters.
 fn drains(folder: &TempDir) {
-    let (mut times, mut unanswered) = (Vec::new(), 0);
+    let (mut times, mut bare, mut unanswered) = (Vec::new(), Vec::new(), 0);
     for seed in 0..DRAINS {
         let busy = Busy {
             nodes: NODES[seed % NODES.len()],
@@ -117,21 +128,24 @@ fn drains(folder: &TempDir) {
             seed: seed as u64,
         };
         let path = file(folder, busy);
-        let (took, document) = preflight(&[&node_name(seed % busy.nodes)], &path);
+        let node = node_name(seed % busy.nodes);
+        let (took, document) = preflight(&[&node], &path);
+        bare.push(ask(&["drain-preflight", &node, "-o", "name"], &path).0);
         std::fs::remove_file(path).unwrap();
         times.push(took);
         unanswered += usize::from(document["verdict"] == "unknown");
     }
     times.sort();
+    bare.sort();
     let unanswered = format!("{unanswered} of {DRAINS} (at most 1)");
     print_row(
         "drain",
         &format!("one drain in {DRAINS} clusters: median"),
-        times[DRAINS / 2],
+        [times[DRAINS / 2], bare[DRAINS / 2]],
         0.1,
         &unanswered,
     );
-    print_row("drain", "the longest of them", times[DRAINS - 1], 0.5, "");
+    print_row("drain", "the longest of them", [times[DRAINS - 1], bare[DRAINS - 1]], 0.5, "");
 }
 
 /// A row about a preflight.
@@ -147,11 +161,22 @@ fn row(name: &str, what: &str, words: &[&str], file: &Path, most: f64) {
         Some(nodes) => format!("{} of {}", nodes.iter().filter(unknown).count(), nodes.len()),
         None => format!("{} of 1", usize::from(unknown(&&document))),
     };
-    print_row(name, what, took, most, &unanswered);
+    let bare = without_ways(&[&["drain-preflight"], words].concat(), file);
+    print_row(name, what, [took, bare], most, &unanswered);
 }
 
-fn print_row(name: &str, what: &str, took: Duration, most: f64, unanswered: &str) {
-    println!("| {name} | {what} | {:.2} s | {most} s | {unanswered} |", took.as_secs_f64());
+/// The time of a question with and without ways out.
+fn times(words: &[&str], file: &Path) -> [Duration; 2] {
+    [median(&mut || ask(words, file).0), without_ways(words, file)]
+}
+
+fn without_ways(words: &[&str], file: &Path) -> Duration {
+    median(&mut || ask(&[words, &["-o", "name"]].concat(), file).0)
+}
+
+fn print_row(name: &str, what: &str, times: [Duration; 2], most: f64, unanswered: &str) {
+    let [took, bare] = times.map(|time| time.as_secs_f64());
+    println!("| {name} | {what} | {took:.2} s | {most} s | {bare:.2} s | {unanswered} |");
 }
 
 fn median(ask: &mut dyn FnMut() -> Duration) -> Duration {
@@ -176,7 +201,11 @@ fn ask(words: &[&str], file: &Path) -> (Duration, String) {
     let mut answer = String::new();
     child.stdout.take().unwrap().read_to_string(&mut answer).unwrap();
     let usage = child.wait4().unwrap();
-    assert!(!answer.is_empty(), "{command:?} ended with {}", usage.status);
+    assert!(
+        matches!(usage.status.code(), Some(0 | 1 | 3)),
+        "{command:?} ended with {}",
+        usage.status
+    );
     std::io::stdout().flush().unwrap();
     (usage.rusage.utime + usage.rusage.stime, answer)
 }
