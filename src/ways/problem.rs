@@ -142,7 +142,9 @@ pub fn of(document: &DrainPreflight, snapshot: &Snapshot, request: &Request) -> 
         let namespace = namespace.unwrap_or_default();
         problems.list.push(Problem::Returns(WorkloadKey { kind, namespace, name }));
     }
-    problems.downtime.extend(document.unserved.iter().filter_map(|row| unserved(row, request.by)));
+    problems
+        .downtime
+        .extend(document.unserved.iter().filter_map(|row| no_endpoint(row, request.by)));
     let drain = &document.drain;
     let finishes = drain.outcome == DrainOutcome::Finishes && drain.certainty == Certainty::Certain;
     if !finishes && request.flags.timeout.is_some() {
@@ -248,7 +250,7 @@ pub fn of_model(model: &str, until: String) -> Downtime {
     }
 }
 
-fn unserved(row: &UnservedRow, by: DrainedBy) -> Option<Downtime> {
+fn no_endpoint(row: &UnservedRow, by: DrainedBy) -> Option<Downtime> {
     let kind = match row.what {
         ServedKind::Service => return None,
         ServedKind::Webhook => "webhook",
