@@ -11,6 +11,10 @@ use crate::cluster::objects::{LabelSelector, Pod, Volume};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::selectors;
 
+/// kubectl sends this many evictions or deletions together, and the rest at five a second
+/// (`k8s.io/client-go/rest/config.go`, DefaultBurst and DefaultQPS).
+pub const BURST: usize = 10;
+
 /// The flags of `kubectl drain` that change what it does.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DrainFlags {

@@ -11,11 +11,12 @@
 //!
 //! Some things cannot be predicted: which node the scheduler picks, the order in which evictions arrive, how
 //! fast replacements become Ready, how long a pod takes to end, whether a pod is replaced before
-//! the next one of its round is evicted. For each the play asks its [`Chooser`]. Assumed: all
-//! evictions of a round are accepted before any of its pods is gone, and a terminating backend no
-//! longer answers; but a replacement that is made at once may be admitted by it.
+//! the next one of its round is evicted. For each the play asks its [`Chooser`]. Assumed: up to
+//! ten evictions arrive together, and a terminating backend no longer answers; but a replacement
+//! that is made at once may be admitted by it.
 
 mod scheduler;
+mod too_late;
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -92,7 +93,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
                 let moved = self.moved_by_operators(state);
                 if !moved.is_empty() {
                     state.unblocked_by_operator.extend(&moved.accepted);
-                    self.round(state, &moved);
+                    self.round(state, moved);
                     continue;
                 }
                 return match self.outcome(state) {
@@ -108,7 +109,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
             if late && self.chooser.either() {
                 return DrainOutcome::Fails;
             }
-            self.round(state, &removals);
+            self.round(state, removals);
         }
     }
 
@@ -338,11 +339,8 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
     }
 
     /// Lets the removals happen and everything settle.
-    fn round(&mut self, state: &mut State<'a>, removals: &Removals) {
+    fn round(&mut self, state: &mut State<'a>, mut removals: Removals) {
         state.round += 1;
-        for index in &removals.failed {
-            state.fates[*index] = PodFate::Failed(state.round);
-        }
         // A budget that allows another one within a turn saw the replacements of the earlier ones
         // Ready.
         if state.round == 1 {
@@ -355,6 +353,10 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
                     self.model.budgets[*budget].controllers.contains(&replacement.controller)
                 });
             }
+        }
+        self.reject_late(state, &mut removals);
+        for index in &removals.failed {
+            state.fates[*index] = PodFate::Failed(state.round);
         }
         let accepted = &removals.accepted;
         // Who has no luck is evicted with all others, and comes after them.

@@ -18,6 +18,7 @@ pub use refusals::{Removal, Start};
 use std::collections::BTreeSet;
 use std::ops::Deref;
 
+use crate::kubernetes::drain;
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{ApiService, CustomResourceDefinition, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::NotRead;
@@ -179,6 +180,11 @@ pub struct Backend<'a> {
 }
 
 impl Backend<'_> {
+    /// Whether it has endpoints, and all of them take part in the drain.
+    pub fn is_drained(&self) -> bool {
+        self.others.is_empty() && !self.candidates.is_empty()
+    }
+
     /// Endpoints before the drain.
     pub fn before(&self) -> i64 {
         count(self.others.len() + self.candidates.len())
@@ -352,31 +358,41 @@ impl<'a> Model<'a> {
         &self.workloads[self.controllers[controller].workload]
     }
 
-    /// Whether a webhook that is called for replacements, when they are created or bound, or for
-    /// the end of pods, has all its endpoints among the pods that go; or whether Kueue has all its
-    /// pods there, beside a pod with its finalizer.
+    /// Whether a node has so many pods to remove that seconds pass between the first and the last.
+    pub fn throttled(&self, turn: usize) -> bool {
+        let of_node = self.candidates.iter().filter(|candidate| candidate.turn == turn);
+        of_node.filter(|candidate| self.removed(candidate)).count() > drain::BURST
+    }
+
+    /// Whether a request needs a webhook that has all its endpoints on the drained nodes.
+    fn loses_webhook(&self, call: &ApiCall) -> bool {
+        let mut backends = call.webhooks.iter().filter_map(|(hook, _)| self.hooks[*hook].backend);
+        backends.any(|backend| self.backends[backend].is_drained())
+    }
+
+    /// Whether it matters how long the last pods of a webhook or a controller still work: for
+    /// replacements, when they are created or bound, or for the end of pods.
     pub fn last_backends_make_way(&self) -> bool {
-        let held = |candidate: &Candidate<'_>| {
-            candidate.deletion_blockers.contains(&DeletionBlocker::Kueue { worker: false })
-        };
-        if self.kueue.others == 0
-            && !self.kueue.candidates.is_empty()
-            && self.candidates.iter().any(held)
-        {
-            return true;
-        }
         let ends = self.candidates.iter().map(|candidate| &candidate.removal.end);
-        self.controllers
-            .iter()
-            .flat_map(|controller| [&controller.start.creation, &controller.start.binding])
-            .chain(ends)
-            .flat_map(|call| &call.webhooks)
-            .any(|(hook, _)| {
-                self.hooks[*hook].backend.is_some_and(|backend| {
-                    let backend = &self.backends[backend];
-                    backend.others.is_empty() && !backend.candidates.is_empty()
-                })
-            })
+        let starts = self.controllers.iter().map(|controller| &controller.start);
+        let mut calls = starts.flat_map(|start| [&start.creation, &start.binding]).chain(ends);
+        calls.any(|call| self.loses_webhook(call))
+            || self.candidates.iter().any(|candidate| self.finalizer_races(candidate))
+    }
+
+    /// Whether a pod's finalizer may be removed just before what that needs is evicted.
+    fn finalizer_races(&self, candidate: &Candidate<'_>) -> bool {
+        let drained = |alive: &Alive| alive.others == 0 && !alive.candidates.is_empty();
+        let webhook = self.loses_webhook(&candidate.removal.update);
+        candidate.deletion_blockers.iter().any(|blocker| match blocker {
+            DeletionBlocker::Kueue { worker: false } => webhook || drained(&self.kueue),
+            DeletionBlocker::Kueue { worker: true } => {
+                (webhook || drained(&self.kueue) || drained(&self.worker))
+                    && self.throttled(candidate.turn)
+            }
+            DeletionBlocker::JobTracking => webhook && self.throttled(candidate.turn),
+            _ => false,
+        })
     }
 
     /// The turns whose node is not cordoned, since a webhook refuses that before anything is

@@ -51,25 +51,37 @@ impl<'a> State<'a> {
         candidate: CandidateId,
         blocker: &DeletionBlocker,
     ) -> bool {
-        let update = &model.candidates[candidate].removal.update;
-        let admitted = || self.admits(model, update);
+        let entry = &model.candidates[candidate];
+        let update = &entry.removal.update;
         match blocker {
-            DeletionBlocker::JobTracking => admitted(),
+            // The Job controller waits for a second (`pkg/controller/job/job_controller.go`,
+            // SyncJobBatchPeriod): it is in time only if the webhook's last pod is evicted later.
+            DeletionBlocker::JobTracking => {
+                self.admits(model, update)
+                    || (self.admits_at_once(model, update) && model.throttled(entry.turn))
+            }
             DeletionBlocker::Deletion => self.admits_end(model, candidate),
             DeletionBlocker::Kueue { worker: true } => {
-                self.alive(model, &model.kueue) && self.alive(model, &model.worker) && admitted()
+                let both = [&model.kueue, &model.worker];
+                (both.iter().all(|alive| self.alive(model, alive)) && self.admits(model, update))
+                    || (both.iter().all(|alive| self.still_works(model, alive))
+                        && self.admits_at_once(model, update)
+                        && model.throttled(entry.turn))
             }
             // Kueue removes it as soon as it sees the deletion, not only once the pod has ended
             // (`pkg/controller/jobs/pod/pod_controller.go`, Load): told to end in the same round,
             // it may still be in time.
             DeletionBlocker::Kueue { worker: false } => {
-                (self.alive(model, &model.kueue) && admitted())
-                    || (self.ends_now(&model.kueue.candidates)
-                        && self.admits_at_once(model, update))
+                self.still_works(model, &model.kueue) && self.admits_at_once(model, update)
             }
             DeletionBlocker::Unfamiliar(_) | DeletionBlocker::Overdue => self.others_act,
             DeletionBlocker::Nobody(_) | DeletionBlocker::Node => false,
         }
+    }
+
+    /// Whether a controller runs, or ends in this round and may still be at work.
+    fn still_works(&self, model: &Model<'a>, alive: &Alive) -> bool {
+        self.alive(model, alive) || self.ends_now(&alive.candidates)
     }
 
     /// Whether the API server admits a request that follows at once, so that backends of webhooks
