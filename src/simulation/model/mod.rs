@@ -18,7 +18,6 @@ pub use refusals::{Removal, Start};
 use std::collections::BTreeSet;
 use std::ops::Deref;
 
-use crate::kubernetes::drain;
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{ApiService, CustomResourceDefinition, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::NotRead;
@@ -26,6 +25,7 @@ use crate::findings::gap::Gap;
 use crate::kubernetes::admission::Configured;
 use crate::kubernetes::creation::quota::{Charge, Quota};
 use crate::kubernetes::disruption::{self, Counted, Status};
+use crate::kubernetes::drain;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::eviction::Allowance;
 use crate::kubernetes::host_ports::BoundPort;
