@@ -26,7 +26,7 @@ pub fn workloads(trace: &Trace<'_>) -> Vec<WorkloadLoss> {
             model.controllers.iter().filter(|controller| controller.workload == index);
         let ends = |owner: &Owner<'_>| matches!(owner, Owner::Job(_) | Owner::DaemonSet(_));
         let goes = |candidate: &CandidateId| {
-            trace.final_states.iter().any(|end| end.fates[*candidate] != PodFate::Here)
+            trace.final_states.iter().any(|end| !end.fates[*candidate].stands())
         };
         if !entry.counted
             || entry.ready_before == 0

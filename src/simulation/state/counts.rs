@@ -33,7 +33,7 @@ impl<'a> State<'a> {
         let mut ready =
             model.workloads.map(|workload| (workload.ready_staying, workload.ready_staying));
         for (candidate, fate) in model.candidates.iter().zip(&self.fates) {
-            if let Some(workload) = candidate.workload.filter(|_| *fate == PodFate::Here)
+            if let Some(workload) = candidate.workload.filter(|_| fate.stands())
                 && candidate.pod.ready()
                 && !candidate.pod.metadata.terminating()
             {

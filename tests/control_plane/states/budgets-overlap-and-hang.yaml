@@ -11,6 +11,7 @@ expect:
   verdict: unsafe
   outcome: hangs
   findings: [pdb-overlap, pdb-blocks-drain]
+  absent: [single-replica]
   happens: {gone: 0}
 ---
 apiVersion: apps/v1
