@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::finding::{Finding, Severity, Verdict};
+use super::finding::{Certainty, Finding, Severity, Verdict};
 use super::outcome::DrainOutcome;
 
 /// The answer that holds where all of `what` does. The verdict itself stays `unknown`.
@@ -15,6 +15,9 @@ pub struct Provided {
     pub verdict: Verdict,
     /// How the drain ends then; `null` where none is asked about.
     pub outcome: Option<DrainOutcome>,
+    /// Whether it ends like that in every simulation.
+    #[serde(skip)]
+    pub certainty: Certainty,
     /// What decides the verdict then, in one sentence; `null` where no problem found.
     pub why: Option<String>,
 }
@@ -31,6 +34,7 @@ impl Provided {
             what,
             verdict: Verdict::of(&known),
             outcome: None,
+            certainty: Certainty::Certain,
             why: Finding::deciding(&known).map(|finding| finding.message.clone()),
         })
     }
@@ -46,12 +50,20 @@ impl Provided {
         each.cloned().reduce(|one, other| {
             let (worst, mild) =
                 if other.verdict > one.verdict { (other, one) } else { (one, other) };
+            let &Self { outcome, certainty, .. } =
+                std::cmp::max_by_key(&worst, &mild, |one| one.rank());
             let mut what = worst.what;
             what.extend(
                 mild.what.into_iter().filter(|more| !what.contains(more)).collect::<Vec<_>>(),
             );
-            Self { what, outcome: worst.outcome.max(mild.outcome), ..worst }
+            Self { what, outcome, certainty, ..worst }
         })
+    }
+
+    /// How badly the drain ends: doubt makes finishing worse, and any other outcome better.
+    fn rank(&self) -> (Option<DrainOutcome>, bool) {
+        let finishes = self.outcome == Some(DrainOutcome::Finishes);
+        (self.outcome, finishes == (self.certainty == Certainty::Possible))
     }
 
     /// What has to hold, in words.

@@ -69,7 +69,7 @@ pub fn to_fix(doc: &DrainPreflight) -> Option<&Finding> {
 fn what_happens(doc: &DrainPreflight) -> String {
     if let Some(provided) = &doc.header.provided {
         let outcome = provided.outcome.unwrap_or(DrainOutcome::Finishes);
-        let start = outcome_in_words(&doc.nodes, outcome, Certainty::Certain);
+        let start = outcome_in_words(&doc.nodes, outcome, provided.certainty);
         return sentence(&format!("{start}, {}", provided.clause()));
     }
     let start = outcome_in_words(&doc.nodes, doc.drain.outcome, doc.drain.certainty);

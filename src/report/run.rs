@@ -282,8 +282,11 @@ impl DrainerRun {
         };
         if let Some(provided) = &self.header.provided {
             let outcome = provided.outcome.unwrap_or(DrainOutcome::Finishes);
-            let verb =
-                if outcome == DrainOutcome::Finishes { "finishes" } else { "does not finish" };
+            let verb = match (outcome, provided.certainty) {
+                (_, Certainty::Possible) => "may not finish",
+                (DrainOutcome::Finishes, _) => "finishes",
+                _ => "does not finish",
+            };
             return format!("{who} {verb}, {}", provided.clause());
         }
         match self.drain.outcome {

@@ -6,6 +6,14 @@ run:
 cases:
   who removes a finalizer that we do not know may do so, or not:
     {ask: [n1], verdict: at-risk, outcome: hangs, exit: 1, findings: [finalizer-holds-pod: at-risk], document: {/drain/certainty: possible}}
+  a possible hang is no more than possible where something was not read:
+    ask: [n1]
+    without: [PodDisruptionBudget]
+    verdict: unknown
+    outcome: hangs
+    exit: 3
+    document:
+      /headline/text: "Draining n1 may hang, provided that no PDB protects held. Even then, pod app/held-1-0 may stay Terminating. It is unknown which controller removes the finalizer example.com/backup."
   possible hangs pass where only unsafe fails:
     {ask: [n1, --fail-on, unsafe], verdict: at-risk, outcome: hangs, exit: 0}
   a pod that was Terminating before may never end:

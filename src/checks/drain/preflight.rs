@@ -221,9 +221,9 @@ impl Judged {
         // The first way takes all that is not known to do no harm.
         let provided = Provided::new(Told::conditions(&told, &evicted(last)), &parts[0])
             .filter(|_| Verdict::of(&findings) == Verdict::Unknown)
-            .map(|provided| Provided {
-                outcome: Some(drain_result(&traces[..1], &parts[0]).outcome),
-                ..provided
+            .map(|provided| {
+                let DrainResult { outcome, certainty, .. } = drain_result(&traces[..1], &parts[0]);
+                Provided { outcome: Some(outcome), certainty, ..provided }
             });
         let goes = |index: &CandidateId| {
             !last.model.candidates[*index].victim && worst_action(last, *index).goes()
