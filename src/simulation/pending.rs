@@ -34,14 +34,8 @@ pub struct PendingRival<'a> {
 
 /// The pods that wait for a scheduler, those of one controller together.
 pub(super) fn unbound(pods: &Listing<Pod>) -> Vec<Vec<PodId>> {
-    let waits = |pod: &Pod| {
-        pod.node().is_none()
-            && !pod.finished()
-            && !pod.metadata.terminating()
-            && !scheduling::gated(&pod.spec)
-    };
     let mut kinds: Vec<Vec<PodId>> = Vec::new();
-    for (index, pod) in pods.seen().ids().zip(pods.seen()).filter(|(_, pod)| waits(pod)) {
+    for (index, pod) in pods.seen().ids().zip(pods.seen()).filter(|(_, pod)| is_schedulable(pod)) {
         let same = |other: &PodId| same_controller(pod, pods.at(*other));
         match kinds.last_mut() {
             Some(kind) if kind.first().is_some_and(same) => kind.push(index),
@@ -49,6 +43,13 @@ pub(super) fn unbound(pods: &Listing<Pod>) -> Vec<Vec<PodId>> {
         }
     }
     kinds
+}
+
+fn is_schedulable(pod: &Pod) -> bool {
+    pod.node().is_none()
+        && !pod.finished()
+        && !pod.metadata.terminating()
+        && !scheduling::gated(&pod.spec)
 }
 
 fn same_controller(one: &Pod, other: &Pod) -> bool {

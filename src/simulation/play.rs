@@ -30,7 +30,7 @@ use super::chooser::Chooser;
 use super::ids::{BudgetId, CandidateId};
 use super::model::{Model, count};
 use super::plays::{Plays, Strategy, spread_by};
-use super::state::{PodFate, Replacement, State};
+use super::state::{PodFate, State};
 
 /// How long kubectl waits after a 429 before it asks again.
 const RETRY: Duration = Duration::from_secs(5);
@@ -322,12 +322,11 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
     /// budget needs to let these pods go.
     fn counted_on(&self, state: &mut State<'a>, budget: BudgetId, accepted: &[CandidateId]) {
         let entry = &self.model.budgets[budget];
-        let is_unsure = |replacement: &Replacement| {
+        let unsure = state.replacements.ids_where(|replacement| {
             !replacement.sure
                 && entry.controllers.contains(&replacement.controller)
                 && state.ready(self.model, replacement)
-        };
-        let unsure = state.replacements.ids_where(is_unsure);
+        });
         let going = accepted
             .iter()
             .filter(|index| self.model.candidates[**index].budgets.contains(&budget));
@@ -393,9 +392,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
     /// an emptied domain may then be the smallest one.
     fn pace_matters(&self, accepted: &[CandidateId]) -> bool {
         accepted.iter().any(|evicted| {
-            let template = self.model.candidates[*evicted]
-                .controller
-                .and_then(|controller| self.model.controllers[controller].template);
+            let template = self.model.controller_of(*evicted).and_then(|it| it.template);
             template.is_some_and(|template| {
                 let mut others = accepted.iter().filter(|other| *other != evicted);
                 others.any(|other| {

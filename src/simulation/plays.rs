@@ -343,11 +343,8 @@ fn start<'a>(model: &Model<'a>, chooser: &mut Chooser) -> State<'a> {
     let others_act = !(unfamiliar || disrupted) || !chooser.either();
     let termination_grace = termination_grace(model, chooser);
     let mut state = State::new(model, others_act, termination_grace);
-    let denied = |candidate: &Candidate<'_>| {
-        candidate.removal.denied.is_some()
-            || candidate.removal.moved_by.is_some_and(|(_, webhook)| !webhook.retried())
-    };
-    state.operators_deny = model.candidates.iter().any(denied) && chooser.either();
+    state.operators_deny =
+        model.candidates.iter().any(|pod| pod.removal.may_be_denied()) && chooser.either();
     state.judges_refuse =
         model.candidates.iter().any(|candidate| candidate.removal.judged_by.is_some())
             && chooser.either();
@@ -372,12 +369,9 @@ fn termination_grace(model: &Model<'_>, chooser: &mut Chooser) -> TerminationGra
     if !model.last_backends_make_way() {
         return TerminationGrace::No;
     }
-    let asked_twice = |controller: &Controller<'_>| {
-        !controller.start.creation.webhooks.is_empty()
-            && !controller.start.binding.webhooks.is_empty()
-    };
+    let asked_twice = model.controllers.iter().any(|it| it.start.calls_webhooks_twice());
     let ways = [TerminationGrace::No, TerminationGrace::UntilBound, TerminationGrace::UntilCreated];
-    ways[chooser.pick(if model.controllers.iter().any(asked_twice) { 3 } else { 2 })]
+    ways[chooser.pick(if asked_twice { 3 } else { 2 })]
 }
 
 /// What a play tells, as numbers: a further one that tells the same adds nothing.

@@ -11,7 +11,7 @@ use crate::kubernetes::scheduling::{self, Incoming, Occupant};
 use super::ids::ReplacementId;
 use super::model::Candidate;
 use super::play::Play;
-use super::state::{Progress, State, Victim};
+use super::state::{State, Victim};
 
 /// With more nodes than this, preemption is not tried node by node.
 const MAX_TRIALS: usize = 64;
@@ -229,12 +229,7 @@ impl<'a> Play<'_, 'a, '_> {
         if let Some(found) = self.model.candidates.find(is) {
             return Some(Victim::Candidate(found));
         }
-        let has_node = |index: &ReplacementId| {
-            matches!(
-                state.replacements[*index].progress,
-                Progress::Placed { .. } | Progress::Nominated { .. }
-            )
-        };
+        let has_node = |id: &ReplacementId| state.replacements[*id].progress.occupies_node();
         let mut placed = state.replacements.ids().filter(has_node);
         let found = placed.find(|index| {
             let occupant = state.occupant(self.model, *index);

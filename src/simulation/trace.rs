@@ -40,6 +40,12 @@ impl<'a> FinalState<'a> {
         Self { state, by_workload, after_uncordon: OnceCell::new() }
     }
 
+    /// Whether the drain of every node that was reached has finished.
+    pub fn finishes(&self) -> bool {
+        let mut outcomes = self.ended.iter();
+        outcomes.all(|outcome| matches!(outcome, DrainOutcome::Finishes | DrainOutcome::NotReached))
+    }
+
     /// The replacements of a workload.
     pub fn replacements_of(
         &self,
@@ -178,8 +184,7 @@ impl<'a> Trace<'a> {
         end: &'b FinalState<'a>,
         candidate: CandidateId,
     ) -> Option<&'b Replacement> {
-        let workload =
-            self.model.controllers[self.model.candidates[candidate].controller?].workload;
+        let workload = self.model.controller_of(candidate)?.workload;
         let mut replacements = end.replacements_of(workload).map(|(_, replacement)| replacement);
         replacements.find(|replacement| replacement.replaces == Some(candidate))
     }

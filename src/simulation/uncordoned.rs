@@ -3,7 +3,7 @@
 use crate::cluster::objects::Pod;
 use crate::kubernetes::{preemption, workloads};
 
-use super::ids::{List, ReplacementId};
+use super::ids::{ControllerId, List, ReplacementId};
 use super::model::Model;
 use super::pending;
 use super::plays::Plays;
@@ -48,14 +48,7 @@ impl Uncordoned {
         }
         let mut worse = Self::of(model, &settled_after_uncordon(&plays, &taken, 0), &first);
         for (id, replacement) in end.replacements.with_ids() {
-            let controller = &model.controllers[replacement.controller];
-            let workload = &model.workloads[controller.workload].key;
-            // Whoever has a higher priority is tried before them, and one of its own is no loss.
-            let rival = |pod: &&Pod| {
-                preemption::priority(&pod.spec) >= controller.priority
-                    && workloads::key(model.snapshot, pod).as_ref() != Some(workload)
-            };
-            if !first.iter().any(rival) {
+            if !first.iter().any(|pod| is_rival(model, replacement.controller, pod)) {
                 worse.replacements[id] = ways[0].replacements[id];
             }
         }
@@ -73,6 +66,13 @@ impl Uncordoned {
         let name = |pod: &&Pod| format!("{}/{}", pod.metadata.namespace, pod.metadata.name);
         Self { replacements, first: first.iter().map(name).collect() }
     }
+}
+
+/// Whether a Pending pod may take the place of a controller's replacement. A replacement with a
+/// higher priority is tried first, and a pod of the same workload is no loss.
+fn is_rival(model: &Model<'_>, controller: ControllerId, pod: &Pod) -> bool {
+    preemption::priority(&pod.spec) >= model.controllers[controller].priority
+        && workloads::key(model.snapshot, pod).as_ref() != Some(&model.workload_of(controller).key)
 }
 
 /// The state in which all is at rest again. Where new pods go is chosen anew for each `draw`.

@@ -94,11 +94,8 @@ fn exhausted<'a>(trace: &'a Trace<'_>, end: &'a State<'_>) -> impl Iterator<Item
 fn short<'a>(trace: &'a Trace<'a>, end: &'a FinalState<'a>) -> impl Iterator<Item = String> {
     let short = trace.model.workloads.with_ids().filter(|(index, workload)| {
         let now = super::workloads::left(trace, end, *index, true);
-        let mut controllers = trace.model.controllers.iter();
-        now < workload.ready_before
-            && !controllers.any(|controller| {
-                controller.workload == *index && matches!(controller.owner, Owner::Job(_))
-            })
+        let mut controllers = trace.model.controllers_of(*index);
+        now < workload.ready_before && !controllers.any(|it| matches!(it.owner, Owner::Job(_)))
     });
     short.map(|(_, workload)| workload.key.to_string())
 }

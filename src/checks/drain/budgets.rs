@@ -53,12 +53,13 @@ fn blocking(context: &Context<'_>) -> Vec<Finding> {
 
 /// The pods that a budget still keeps on their nodes at the end.
 fn refused<'a>(trace: &Trace<'a>, end: &FinalState<'a>, budget: &Budget<'a>) -> Vec<CandidateId> {
-    let is_refused = |candidate: &CandidateId| {
-        end.fates[*candidate] == PodFate::Here
-            && !end.refused_by_judge(&trace.model, *candidate)
-            && (trace.stuck(end, *candidate) || trace.timed_out(end, *candidate))
-    };
-    budget.candidates.iter().copied().filter(is_refused).collect()
+    budget.candidates.iter().copied().filter(|pod| is_refused(trace, end, *pod)).collect()
+}
+
+fn is_refused<'a>(trace: &Trace<'a>, end: &FinalState<'a>, pod: CandidateId) -> bool {
+    end.fates[pod] == PodFate::Here
+        && !end.refused_by_judge(&trace.model, pod)
+        && (trace.stuck(end, pod) || trace.timed_out(end, pod))
 }
 
 fn blocking_budget(context: &Context<'_>, index: BudgetId, entry: &Budget<'_>) -> Option<Finding> {
@@ -212,11 +213,7 @@ fn allowed(
     let model = &context.trace.model;
     let budget = model.budgets[index].budget;
     let meta = &budget.metadata;
-    let replaced = |candidate: &CandidateId| {
-        model.candidates[*candidate]
-            .controller
-            .is_some_and(|controller| model.controllers[controller].becomes_ready)
-    };
+    let replaced = |pod: &CandidateId| model.controller_of(*pod).is_some_and(|it| it.becomes_ready);
     let waits = end.replacements.iter().any(|replacement| {
         let placed = matches!(replacement.progress, Progress::Placed { crashes: false, .. });
         model.budgets[index].controllers.contains(&replacement.controller) && !placed
@@ -249,10 +246,8 @@ fn allowed(
 /// alone.
 fn scales(context: &Context<'_>, key: &WorkloadKey, entry: &Budget<'_>) -> bool {
     let model = &context.trace.model;
-    let mut templates = entry
-        .candidates
-        .iter()
-        .filter_map(|index| model.controllers[model.candidates[*index].controller?].template);
+    let mut templates =
+        entry.candidates.iter().filter_map(|pod| model.controller_of(*pod)?.template);
     let shares = |template: Incoming<'_>| {
         template.spec.volumes.iter().any(|volume| volume.persistent_volume_claim.is_some())
     };
@@ -337,17 +332,11 @@ fn first_refused<'a>(context: &Context<'a>, refused: &[CandidateId]) -> &'a Pod 
 /// Whether some node that stays takes one more pod of what the budget guards.
 fn room_for_one_more(context: &Context<'_>, entry: &Budget<'_>) -> bool {
     let model = &context.trace.model;
-    entry
-        .candidates
-        .iter()
-        .filter_map(|candidate| {
-            model.controllers[model.candidates[*candidate].controller?].template
-        })
-        .any(|template| {
-            scheduling::decide_all(&model.placement, &template)
-                .keys()
-                .any(|decision| State::takes(model, decision))
-        })
+    entry.candidates.iter().filter_map(|pod| model.controller_of(*pod)?.template).any(|template| {
+        scheduling::decide_all(&model.placement, &template)
+            .keys()
+            .any(|decision| State::takes(model, decision))
+    })
 }
 
 /// Pods under more than one budget: the eviction ends with an error.

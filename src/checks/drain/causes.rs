@@ -102,11 +102,7 @@ fn returning(
     outcomes: Outcomes,
 ) -> Applies {
     let model = &context.trace.model;
-    let names_node = |controller: &Controller<'_>| {
-        controller.workload == index
-            && controller.template.is_some_and(|template| template.spec.node_name.is_some())
-    };
-    let (why, fact, remedy) = if model.controllers.iter().any(names_node) {
+    let (why, fact, remedy) = if model.controllers_of(index).any(Controller::names_node) {
         (
             "its template names the node",
             "spec.nodeName in its template bypasses the scheduler",
@@ -176,10 +172,7 @@ fn gated(
 
 /// A gate of a workload's template that is not Kueue's.
 pub(super) fn foreign_gate<'b>(trace: &'b Trace<'_>, workload: WorkloadId) -> Option<&'b str> {
-    let controllers = trace.model.controllers.iter();
-    let mut templates = controllers
-        .filter(|controller| controller.workload == workload)
-        .filter_map(|controller| controller.template);
+    let mut templates = trace.model.controllers_of(workload).filter_map(|it| it.template);
     templates.find_map(|template| {
         let mut gates = template.spec.scheduling_gates.iter().map(|gate| gate.name.as_str());
         gates.find(|gate| !gate.contains("kueue.x-k8s.io/"))
@@ -257,8 +250,7 @@ fn without_ready_pod(
 
 /// Whether it is known that the pods of a workload are made again.
 fn comes_back(trace: &Trace<'_>, workload: WorkloadId) -> bool {
-    let controllers = trace.model.controllers.iter();
-    let mut its = controllers.filter(|controller| controller.workload == workload).peekable();
+    let mut its = trace.model.controllers_of(workload).peekable();
     its.peek().is_some() && its.all(|controller| !controller.unknown)
 }
 
@@ -312,10 +304,8 @@ fn by_untried_template(
 
 /// Replacements that do not become Ready, as no other pod of the workload is, or for a known reason.
 fn never_ready(context: &Context<'_>, index: WorkloadId, entry: &Workload<'_>) -> Option<Applies> {
-    let controllers = context.trace.model.controllers.iter();
-    let mut unready = controllers
-        .filter(|controller| controller.workload == index && !controller.becomes_ready)
-        .peekable();
+    let controllers = context.trace.model.controllers_of(index);
+    let mut unready = controllers.filter(|controller| !controller.becomes_ready).peekable();
     unready.peek()?;
     let why = unready.find_map(|controller| controller.never_ready.as_ref());
     let key = &entry.key;

@@ -13,7 +13,7 @@ use typed_arena::Arena;
 
 use crate::checks::assessed::{header, sort};
 use crate::checks::object;
-use crate::cluster::objects::Pod;
+use crate::cluster::objects::{Lease, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::codes::Code;
 use crate::findings::finding::{Certainty, Finding, NotAssessed, Severity, Verdict};
@@ -415,14 +415,17 @@ fn leaders(snapshot: &Snapshot) -> Vec<(&str, &Pod)> {
         snapshot.leases.seen().iter().filter(|lease| lease.metadata.namespace != "kube-node-lease");
     leases
         .filter_map(|lease| {
-            let same = |pod: &Pod| {
-                pod.metadata.namespace == lease.metadata.namespace
-                    && pod.metadata.controller().is_some_and(|owner| owner.kind != "Node")
-            };
+            let same = |pod: &Pod| may_hold(lease, pod);
             let holder = leases::holder(snapshot, lease, HolderForm::Unknown, &same);
             Some((lease.metadata.name.as_str(), holder.pod()?))
         })
         .collect()
+}
+
+/// Static pods are left out, as no drain moves them.
+fn may_hold(lease: &Lease, pod: &Pod) -> bool {
+    pod.metadata.namespace == lease.metadata.namespace
+        && pod.metadata.controller().is_some_and(|owner| owner.kind != "Node")
 }
 
 /// The node of a leader, and the nodes with pods that could lead instead, its own among them.

@@ -7,7 +7,6 @@ use crate::findings::finding::{Certainty, Finding, Severity};
 use crate::findings::outcome::DrainOutcome;
 use crate::report::document::{DrainResult, NodeResult};
 use crate::report::words::span;
-use crate::simulation::ids::CandidateId;
 use crate::simulation::model::Candidate;
 use crate::simulation::trace::{FinalState, Outcomes, Trace};
 
@@ -30,14 +29,8 @@ pub(super) const CAUSES: &[Code] = &[
 /// Where the drain finishes on no path, but each time for another reason, all of these are as bad
 /// as that.
 pub(super) fn blame_for_the_drain(trace: &Trace<'_>, findings: &mut [Finding]) {
-    let finishes = |end: &FinalState<'_>| {
-        let good = |outcome: &DrainOutcome| {
-            matches!(outcome, DrainOutcome::Finishes | DrainOutcome::NotReached)
-        };
-        end.ended.iter().all(good)
-    };
     let causes = || findings.iter().filter(|finding| CAUSES.contains(&finding.code));
-    if trace.final_states.iter().any(finishes)
+    if trace.final_states.iter().any(FinalState::finishes)
         || causes().any(|finding| finding.severity == Severity::Unsafe)
     {
         return;
@@ -111,16 +104,10 @@ fn overall(trace: &Trace<'_>) -> (DrainOutcome, Outcomes) {
 
 /// Whether a pod goes only after its operator has made room.
 fn waits_for_operators(traces: &[Trace<'_>], turn: Option<usize>) -> bool {
-    let mine = |trace: &Trace<'_>, index: CandidateId| {
-        turn.is_none_or(|turn| trace.model.candidates[index].turn == turn)
-    };
-    let waits = |trace: &Trace<'_>| {
-        trace
-            .final_states
-            .iter()
-            .any(|end| end.unblocked_by_operator.iter().any(|index| mine(trace, *index)))
-    };
-    traces.iter().any(waits)
+    traces.iter().any(|trace| {
+        let mut pods = trace.final_states.iter().flat_map(|end| &end.unblocked_by_operator);
+        pods.any(|pod| turn.is_none_or(|turn| trace.model.candidates[*pod].turn == turn))
+    })
 }
 
 /// The outcome on which all ways to take the unknown agree.

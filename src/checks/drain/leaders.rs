@@ -83,10 +83,7 @@ fn holders<'a>(context: &Context<'a>, lease: &'a Lease, rule: &Rule) -> Vec<&'a 
     if rule.component.is_none() && !candidates.any(|candidate| here(candidate.pod)) {
         return Vec::new();
     }
-    let may_lead = |pod: &Pod| match &rule.component {
-        Some(key) => workloads::key(context.snapshot, pod).as_ref() == Some(key),
-        None => here(pod),
-    };
+    let may_lead = |pod: &Pod| takes_part(context, lease, rule, pod);
     match leases::holder(context.snapshot, lease, rule.form, &may_lead) {
         Holder::Pod(pod) | Holder::Node(_, Some(pod)) => vec![pod],
         Holder::Node(node, None) if rule.component.is_some() => {
@@ -95,6 +92,14 @@ fn holders<'a>(context: &Context<'a>, lease: &'a Lease, rule: &Rule) -> Vec<&'a 
         Holder::Node(_, None) | Holder::Released | Holder::Unmatched(_) | Holder::Unknown(_) => {
             Vec::new()
         }
+    }
+}
+
+/// Whether a pod may take part in the election for a lease.
+fn takes_part(context: &Context<'_>, lease: &Lease, rule: &Rule, pod: &Pod) -> bool {
+    match &rule.component {
+        Some(key) => workloads::key(context.snapshot, pod).as_ref() == Some(key),
+        None => pod.metadata.namespace == lease.metadata.namespace,
     }
 }
 

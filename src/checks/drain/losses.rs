@@ -6,7 +6,7 @@ use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::Owner;
 use crate::report::document::{NodeLoad, Span, WorkloadLoss};
 use crate::simulation::ids::{CandidateId, WorkloadId};
-use crate::simulation::state::{PodFate, Progress};
+use crate::simulation::state::Progress;
 use crate::simulation::trace::{FinalState, Trace};
 
 use super::workloads::{left, left_ready, untouched};
@@ -22,8 +22,7 @@ pub fn workloads(trace: &Trace<'_>) -> Vec<WorkloadLoss> {
     let model = &trace.model;
     let mut found = Vec::new();
     for (index, entry) in model.workloads.with_ids() {
-        let mut controllers =
-            model.controllers.iter().filter(|controller| controller.workload == index);
+        let mut controllers = model.controllers_of(index);
         let ends = |owner: &Owner<'_>| matches!(owner, Owner::Job(_) | Owner::DaemonSet(_));
         let goes = |candidate: &CandidateId| {
             trace.final_states.iter().any(|end| !end.fates[*candidate].stands())
@@ -96,12 +95,10 @@ fn ready_after_uncordon(trace: &Trace<'_>, end: &FinalState<'_>, workload: Workl
     if left(trace, end, workload, true) >= entry.ready_before {
         return vec![entry.ready_before];
     }
-    let ending = |member: &&CandidateId| {
-        trace.model.candidates[**member].pod.ready()
-            && matches!(end.fates[**member], PodFate::Terminating(_))
-    };
+    let ending = entry.members.iter().filter(|pod| end.fates[**pod].is_terminating());
+    let may_be_replaced =
+        count(ending.filter(|id| trace.model.candidates[**id].pod.ready()).count());
     let sure = untouched(trace, end, workload, true);
-    let may_be_replaced = count(entry.members.iter().filter(ending).count());
     let mut ready = Vec::new();
     for way in trace.after_uncordon(end) {
         let replacements = || end.replacements_of(workload).map(|(id, _)| way.replacements[id]);

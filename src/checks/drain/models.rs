@@ -154,14 +154,15 @@ fn names(rows: &[&ServedModel]) -> String {
     listed(&names.into_iter().collect::<Vec<_>>())
 }
 
+/// A running pod of a drained node that is no model.
+fn is_other(candidate: &Candidate<'_>) -> bool {
+    !candidate.victim && !made_by_gpustack(candidate) && !candidate.pod.finished()
+}
+
 /// The drain that leaves the models to GPUStack. `--force` is in it only where other pods need it.
 pub fn leave_alone(context: &Context<'_>, node: &str) -> Remedy {
     let model = &context.trace.model;
-    let others = || {
-        model.candidates.iter().filter(|candidate| {
-            !candidate.victim && !made_by_gpustack(candidate) && !candidate.pod.finished()
-        })
-    };
+    let others = || model.candidates.iter().filter(|candidate| is_other(candidate));
     let mut flags: Vec<String> = context
         .flag_words
         .iter()

@@ -13,7 +13,7 @@ use crate::findings::kubectl::Kubectl;
 use crate::kubernetes::drain::{Filtered, Refusal};
 use crate::operators::{self, OperatorInfo, Step};
 use crate::simulation::ids::{CandidateId, WorkloadId};
-use crate::simulation::model::{Budget, Candidate};
+use crate::simulation::model::Budget;
 use crate::simulation::state::PodFate;
 use crate::simulation::trace::Trace;
 
@@ -223,20 +223,24 @@ fn lost_work(context: &Context<'_>) -> Vec<Finding> {
 
 /// Pods whose replacement is not Ready before somebody has done something.
 pub fn ready_by_hand<'a>(context: &Context<'a>) -> Vec<(&'a Pod, &'static str)> {
-    let trace = context.trace;
-    let comes_back = |(index, candidate): &(CandidateId, &Candidate<'a>)| {
-        candidate.pod.ready()
-            && context.leaves(*index)
-            && !candidate.victim
-            && trace.final_states.iter().any(|end| trace.replacement(end, *index).is_some())
-    };
-    let candidates = trace.model.candidates.with_ids().filter(comes_back);
+    let candidates = context.trace.model.candidates.with_ids();
+    let candidates = candidates.filter(|(id, _)| is_replaced(context, *id));
     candidates
         .filter_map(|(_, candidate)| {
             let once = operators::of_pod(context.snapshot, candidate.pod)?.ready_once()?;
             Some((candidate.pod, once))
         })
         .collect()
+}
+
+/// Whether a Ready pod of a drained node is evicted and gets a replacement.
+fn is_replaced(context: &Context<'_>, id: CandidateId) -> bool {
+    let trace = context.trace;
+    let candidate = &trace.model.candidates[id];
+    candidate.pod.ready()
+        && context.leaves(id)
+        && !candidate.victim
+        && trace.final_states.iter().any(|end| trace.replacement(end, id).is_some())
 }
 
 /// `replica-never-ready` of these.

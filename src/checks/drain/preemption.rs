@@ -83,14 +83,7 @@ pub(super) fn applies(
             format!("{} {are}, and {} may be, {by}", listed(&certain), listed(&possible))
         }
     };
-    let own = trace
-        .model
-        .controllers
-        .iter()
-        .filter(|controller| controller.workload == index)
-        .map(|controller| controller.priority)
-        .max()
-        .unwrap_or(0);
+    let own = trace.model.controllers_of(index).map(|it| it.priority).max().unwrap_or(0);
     let command = match *first {
         Preempted::Candidate(index) => {
             let node = trace.model.node_of(&trace.model.candidates[index]);

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::listed;
-use crate::cluster::objects::Pod;
+use crate::cluster::objects::{Pod, StatefulSet};
 use crate::findings::codes::Code;
 use crate::findings::drained_by::THE_NODE;
 use crate::findings::finding::{Remedy, Severity};
@@ -270,10 +270,8 @@ pub(super) fn not_created(
 /// Whether the pods of a workload are made again by the template of a rollout that has not reached
 /// them.
 fn rolls_out(context: &Context<'_>, workload: WorkloadId) -> bool {
-    context.trace.model.controllers.iter().any(|controller| {
-        let Owner::StatefulSet(set) = &controller.owner else { return false };
-        controller.workload == workload && stateful_set::rolls(set)
-    })
+    let mut owners = context.trace.model.controllers_of(workload).map(|it| &it.owner);
+    owners.any(|owner| matches!(owner, Owner::StatefulSet(set) if stateful_set::rolls(set)))
 }
 
 /// How a StatefulSet gets its old template back: pods that its controller waits for by the new one stay
@@ -281,14 +279,7 @@ fn rolls_out(context: &Context<'_>, workload: WorkloadId) -> bool {
 fn undo_rollout(context: &Context<'_>, key: &WorkloadKey) -> Remedy {
     let set = context.snapshot.stateful_sets.find(&key.namespace, &key.name);
     let ordered = set.filter(|set| stateful_set::ordered(set));
-    let pods = ordered.into_iter().flat_map(|set| {
-        let pods = context.snapshot.pods.seen_in(&key.namespace).iter();
-        let its = |pod: &&Pod| {
-            pod.metadata.controller().is_some_and(|owner| owner.name == key.name)
-                && stateful_set::shows(set, stateful_set::Made::ByTemplate, pod)
-        };
-        pods.filter(move |pod| its(pod) && !pod.ready())
-    });
+    let pods = ordered.into_iter().flat_map(|set| stuck_pods(context, set));
     let pods: Vec<&str> = pods.map(|pod| pod.metadata.name.as_str()).collect();
     let set = format!("statefulset/{}", key.name);
     let mut command = context.kubectl.line(["rollout", "undo", &set, "-n", &key.namespace]);
@@ -300,6 +291,15 @@ fn undo_rollout(context: &Context<'_>, key: &WorkloadKey) -> Remedy {
         text.push_str(&format!(", and delete its stuck pod {}", pods.join(", ")));
     }
     Remedy::new(format!("{text}. Then check again:")).command(command)
+}
+
+/// The pods that a StatefulSet has made from its new template, and that are not Ready.
+fn stuck_pods<'a>(context: &Context<'a>, set: &'a StatefulSet) -> impl Iterator<Item = &'a Pod> {
+    context.snapshot.pods.seen_in(&set.metadata.namespace).iter().filter(|pod| {
+        pod.metadata.controller().is_some_and(|owner| owner.name == set.metadata.name)
+            && stateful_set::shows(set, stateful_set::Made::ByTemplate, pod)
+            && !pod.ready()
+    })
 }
 
 /// The name of a quota that has no room for one more pod of a controller, and the command that gives it
@@ -415,9 +415,7 @@ pub(super) fn pending_replacement(
     let trace = context.trace;
     let found = trace.first_pending(index);
     // What keeps it from becoming Ready may be that it is away itself.
-    let mut controllers = trace.model.controllers.iter();
-    let unready =
-        controllers.any(|controller| controller.workload == index && !controller.becomes_ready);
+    let unready = trace.model.controllers_of(index).any(|controller| !controller.becomes_ready);
     let (back, best) = back_after_uncordon(
         trace,
         index,

@@ -52,24 +52,22 @@ pub fn loss(trace: &Trace<'_>, backend: BackendId) -> Option<Loss> {
             same: true,
         });
     }
-    let gone = |end: &State<'_>, possible: bool| match possible {
-        true => end.backend_lows[backend].possible == 0,
-        false => end.backend_lows[backend].certain == 0,
-    };
-    if trace.outcomes(|end| gone(end, true)) == Outcomes::Never {
+    let may_be_gone = |end: &State<'_>| end.backend_lows[backend].possible == 0;
+    let gone = |end: &State<'_>| end.backend_lows[backend].certain == 0;
+    if trace.outcomes(|end| may_be_gone(end)) == Outcomes::Never {
         return None;
     }
-    let certain = trace.outcomes(|end| gone(end, false)) == Outcomes::Always;
+    let certain = trace.outcomes(|end| gone(end)) == Outcomes::Always;
     let untils: BTreeSet<Until> = trace
         .final_states
         .iter()
-        .filter(|end| gone(end, true))
+        .filter(|end| may_be_gone(end))
         .map(|end| until(trace, end, backend))
         .collect();
     // Whether one that is back on a drained node stays is not sure.
     let lasting = match (
-        trace.outcomes(|end| gone(end, false) && end.endpoints(&trace.model, backend, false) == 0),
-        trace.outcomes(|end| gone(end, false) && sure_endpoints(trace, end, backend) == 0),
+        trace.outcomes(|end| gone(end) && end.endpoints(&trace.model, backend, false) == 0),
+        trace.outcomes(|end| gone(end) && sure_endpoints(trace, end, backend) == 0),
     ) {
         (Outcomes::Always, _) => Outcomes::Always,
         (_, Outcomes::Never) => Outcomes::Never,

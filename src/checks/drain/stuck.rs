@@ -255,14 +255,17 @@ fn age(since: Option<Timestamp>, now: Option<Timestamp>) -> Option<i64> {
 
 /// Why a pod does not go.
 fn why(row: &EvictionRow, drain: &DrainPreflight) -> String {
-    let about = |object: &ObjectRef| match object.kind.as_str() {
+    let own = causes(drain).find(|finding| concerns(&finding.object, row));
+    let cause = own.or_else(|| causes(drain).next());
+    cause.map_or_else(|| drain.drain.why.clone(), |finding| finding.message.clone())
+}
+
+/// Whether an object is the pod of a row, or one of its PDBs.
+fn concerns(object: &ObjectRef, row: &EvictionRow) -> bool {
+    let named = match object.kind.as_str() {
         "Pod" => object.name == row.pod,
         "PodDisruptionBudget" => row.budgets.contains(&object.name),
         _ => false,
     };
-    let here = |object: &ObjectRef| object.namespace.as_ref() == Some(&row.namespace);
-    let cause = causes(drain)
-        .find(|finding| here(&finding.object) && about(&finding.object))
-        .or_else(|| causes(drain).next());
-    cause.map_or_else(|| drain.drain.why.clone(), |finding| finding.message.clone())
+    named && object.namespace.as_ref() == Some(&row.namespace)
 }

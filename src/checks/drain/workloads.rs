@@ -217,8 +217,7 @@ fn lost(
     if !entry.counted || !is_touched(context.trace, entry) || is_model(context.trace, entry) {
         return Vec::new();
     }
-    let controllers = context.trace.model.controllers.iter();
-    let mut controllers = controllers.filter(|controller| controller.workload == index);
+    let mut controllers = context.trace.model.controllers_of(index);
     if controllers.clone().all(is_told_elsewhere) {
         return last_of_a_custom_resource(context, index, entry).into_iter().collect();
     }
@@ -314,13 +313,8 @@ fn last_of_a_custom_resource(
     index: WorkloadId,
     entry: &Workload<'_>,
 ) -> Option<Finding> {
-    let controllers = &context.trace.model.controllers;
-    let unfamiliar = |controller: &Controller<'_>| {
-        controller.workload == index
-            && controller.unknown
-            && matches!(controller.owner, Owner::Custom(_))
-    };
-    if entry.ready_before == 0 || !controllers.iter().any(unfamiliar) {
+    let mut controllers = context.trace.model.controllers_of(index);
+    if entry.ready_before == 0 || !controllers.any(Controller::is_unfamiliar) {
         return None;
     }
     let key = &entry.key;
@@ -368,11 +362,11 @@ fn last_behind(context: &Context<'_>, workload: WorkloadId) -> Option<String> {
     let trace = context.trace;
     let model = &trace.model;
     let mine = |candidate: &CandidateId| model.candidates[*candidate].workload == Some(workload);
-    let lost = |backend: &BackendId| {
-        model.backends[*backend].candidates.iter().any(mine)
-            && trace.final_states.iter().any(|end| end.backend_lows[*backend].possible == 0)
-    };
-    let backend = model.plain_services.iter().copied().find(lost)?;
+    let lost =
+        |id: &BackendId| trace.final_states.iter().any(|end| end.backend_lows[*id].possible == 0);
+    let services = model.plain_services.iter().copied();
+    let backend =
+        services.filter(|id| model.backends[*id].candidates.iter().any(mine)).find(lost)?;
     Some(format!("{}/{}", model.backends[backend].namespace, model.backends[backend].name))
 }
 

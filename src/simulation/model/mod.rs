@@ -106,6 +106,16 @@ impl Controller<'_> {
         (self.unknown, self.why_none) = (true, Some(why));
     }
 
+    /// Whether its template names a node, which bypasses the scheduler.
+    pub fn names_node(&self) -> bool {
+        self.template.is_some_and(|template| template.spec.node_name.is_some())
+    }
+
+    /// Whether it is a custom resource of an operator whose rules are not known.
+    pub fn is_unfamiliar(&self) -> bool {
+        self.unknown && matches!(self.owner, Owner::Custom(_))
+    }
+
     /// What speaks against a replacement on a node.
     pub fn obstacle(&self, node: NodeId) -> Option<&Obstacle> {
         self.obstacles.iter().find(|obstacle| obstacle.nodes.contains(node))
@@ -356,6 +366,19 @@ impl<'a> Model<'a> {
     /// The workload of a controller.
     pub fn workload_of(&self, controller: ControllerId) -> &Workload<'a> {
         &self.workloads[self.controllers[controller].workload]
+    }
+
+    /// The controllers of a workload: a Deployment has several during a rollout.
+    pub fn controllers_of(
+        &self,
+        workload: WorkloadId,
+    ) -> impl Iterator<Item = &Controller<'a>> + Clone {
+        self.controllers.iter().filter(move |controller| controller.workload == workload)
+    }
+
+    /// The controller that recreates a pod.
+    pub fn controller_of(&self, pod: CandidateId) -> Option<&Controller<'a>> {
+        self.candidates[pod].controller.map(|controller| &self.controllers[controller])
     }
 
     /// Whether a node has so many pods to remove that seconds pass between the first and the last.

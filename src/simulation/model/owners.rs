@@ -391,6 +391,15 @@ impl<'p, 'a> Owners<'p, 'a> {
             .collect()
     }
 
+    /// The controller of a workload that has this name and keeps a number of replicas.
+    fn scaled_controller(&self, workload: WorkloadId, name: &str) -> Option<ControllerId> {
+        self.controllers.find(|controller| {
+            controller.workload == workload
+                && controller.wanted.is_some()
+                && owner_name(&controller.owner) == name
+        })
+    }
+
     fn gather_workloads(&mut self) {
         let several = self.workloads.iter().filter(|workload| workload.key.kind != POD);
         let namespaces: BTreeSet<String> =
@@ -417,12 +426,7 @@ impl<'p, 'a> Owners<'p, 'a> {
                     continue;
                 }
                 for made in self.evicted.before.of_workload(&workload.key).iter() {
-                    let is_it = |controller: &Controller<'_>| {
-                        controller.workload == index
-                            && controller.wanted.is_some()
-                            && owner_name(&controller.owner) == made.controller
-                    };
-                    let controller = self.controllers.find(is_it);
+                    let controller = self.scaled_controller(index, &made.controller);
                     members.extend(made.pods.iter().map(|member| (*member, index, controller)));
                 }
             }

@@ -164,11 +164,6 @@ fn as_admitted(
 /// itself, or where a rollout has not reached it, one that was made by that template; and how sure
 /// that is.
 fn shown<'a>(snapshot: &'a Snapshot, owner: &Owner<'_>, pod: &'a Pod) -> (&'a Pod, Origin) {
-    // Its spec has changed since it was made, or may have (`pkg/registry/core/pod/strategy.go`).
-    let origin = |pod: &Pod| match pod.metadata.generation != 1 {
-        true => Origin::Unsure,
-        false => Origin::Admission,
-    };
     match owner {
         Owner::StatefulSet(set) => {
             let made = stateful_set::made_again(snapshot, set, pod);
@@ -186,6 +181,12 @@ fn shown<'a>(snapshot: &'a Snapshot, owner: &Owner<'_>, pod: &'a Pod) -> (&'a Po
         Owner::ReplicaSet { deployment: None, .. } => (pod, Origin::Unsure),
         _ => (pod, origin(pod)),
     }
+}
+
+/// The spec of a later generation has changed since admission, or may have
+/// (`pkg/registry/core/pod/strategy.go`).
+fn origin(pod: &Pod) -> Origin {
+    if pod.metadata.generation == 1 { Origin::Admission } else { Origin::Unsure }
 }
 
 /// The spec of one more pod of a pod's controller, as the API server would store it now.

@@ -29,6 +29,13 @@ pub struct Removal<'a> {
     pub end: ApiCall,
 }
 
+impl Removal<'_> {
+    /// Whether a webhook may reject the eviction for good.
+    pub fn may_be_denied(&self) -> bool {
+        self.denied.is_some() || self.moved_by.is_some_and(|(_, webhook)| !webhook.retried())
+    }
+}
+
 /// The requests by which a replacement comes to serve.
 #[derive(Clone, Debug, Default)]
 pub struct Start {
@@ -42,6 +49,13 @@ pub struct Start {
     pub endpoints: ApiCall,
     /// What quotas charge for it.
     pub charge: Charge,
+}
+
+impl Start {
+    /// Whether both the creation and the binding call webhooks.
+    pub fn calls_webhooks_twice(&self) -> bool {
+        !self.creation.webhooks.is_empty() && !self.binding.webhooks.is_empty()
+    }
 }
 
 /// The requests of a drain, and what may refuse each.

@@ -166,11 +166,11 @@ impl<'p, 'a> Serving<'p, 'a> {
             Route::Pods(route) => self.back(&mut backend, &route),
             Route::Slices(ready) => {
                 for endpoint in ready {
-                    let mine = |candidate: &Candidate<'_>| {
+                    let found = self.evicted.candidates.find(|candidate| {
                         self.evicted.leaves(candidate)
                             && endpoints::is_pod(endpoint, namespace, candidate.pod)
-                    };
-                    match self.evicted.candidates.find(mine) {
+                    });
+                    match found {
                         Some(candidate) => backend.candidates.push(candidate),
                         None => {
                             backend.others.push(endpoint.node_name.as_deref().unwrap_or_default())

@@ -169,7 +169,7 @@ impl<'a> Play<'_, 'a, '_> {
         node
     }
 
-    /// The node that a pod is put on by habit and chance.
+    /// The node that a pod is put on by the strategy of the play.
     fn chosen(
         &mut self,
         state: &State<'a>,

@@ -47,10 +47,8 @@ impl<'a> Play<'_, 'a, '_> {
     fn stopped_before(&self, pod: CandidateId, backend: BackendId, round: &[CandidateId]) -> i64 {
         let model = self.model;
         // Deletions are sent in the order of the list, evictions in any.
-        let earlier = |other: &&CandidateId| match model.flags.disable_eviction {
-            true => **other < pod,
-            false => **other != pod,
-        };
+        let in_order = model.flags.disable_eviction;
+        let earlier = |other: &&CandidateId| if in_order { **other < pod } else { **other != pod };
         let endpoints = model.backends[backend].candidates.iter().filter(earlier);
         match endpoints.filter(|other| round.contains(other)).count() {
             stopped if stopped > 0 && model.throttled(model.candidates[pod].turn) => count(stopped),

@@ -44,6 +44,10 @@ impl PodFate {
         }
     }
 
+    pub fn is_terminating(self) -> bool {
+        matches!(self, Self::Terminating(_))
+    }
+
     /// Whether the pod still works: neither ending nor gone.
     pub fn stands(self) -> bool {
         matches!(self, Self::Here | Self::Failed(_))
@@ -77,6 +81,11 @@ impl Progress {
     /// Whether it has no node yet.
     pub fn waits(self) -> bool {
         matches!(self, Self::Pending | Self::Nominated { .. })
+    }
+
+    /// Whether it takes up room on a node.
+    pub fn occupies_node(self) -> bool {
+        matches!(self, Self::Placed { .. } | Self::Nominated { .. })
     }
 }
 
@@ -523,7 +532,7 @@ impl<'a> State<'a> {
     /// Notes which pods that find no node are not tried again by the scheduler when those that are
     /// ending are gone: no filter that refused them has their deletion among its events.
     pub fn note_tries(&mut self, model: &Model<'a>) {
-        if !self.fates.iter().any(|fate| matches!(fate, PodFate::Terminating(_))) {
+        if !self.fates.iter().any(|fate| fate.is_terminating()) {
             return;
         }
         for index in self.replacements.ids() {
