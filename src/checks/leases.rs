@@ -137,7 +137,7 @@ fn held_from_before(facts: &Facts<'_>) -> Vec<Finding> {
                     unless it elects otherwise by now"
             ))
             .fix(Remedy::new("read the logs of its pods:"));
-            let reference = format!("{}/{}", key.kind.to_lowercase(), key.name);
+            let reference = key.reference();
             item.remedy.command =
                 Some(facts.kubectl.line(["logs", &reference, "-n", &key.namespace, "--tail=50"]));
             Some(item)

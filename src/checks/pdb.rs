@@ -109,7 +109,7 @@ fn row(review: &Review<'_>) -> BudgetRow {
             .guarded
             .iter()
             .filter_map(|guarded| guarded.key.as_ref())
-            .map(|key| format!("{}/{}", key.kind.to_lowercase(), key.name))
+            .map(|key| key.reference())
             .collect(),
         selects: review.pods().map(|pod| pod.metadata.name.clone()).collect(),
         desired: status.desired_healthy,

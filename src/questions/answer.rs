@@ -262,7 +262,7 @@ fn proven(contradiction: Option<InputError>, verdict: Verdict) -> Result<(), Fai
     match contradiction {
         Some(error) if verdict != Verdict::Unsafe => Err(error.into()),
         Some(error) => {
-            crate::tell!("{}", Failure::from(error).text().replacen("error:", "warning:", 1));
+            crate::tell!("{}", Failure::from(error).warning());
             Ok(())
         }
         None => Ok(()),

@@ -43,7 +43,16 @@ impl Failure {
 
     /// The text for standard error.
     pub fn text(&self) -> String {
-        let mut lines = vec![format!("error: {}", clean(&self.message))];
+        self.labeled("error")
+    }
+
+    /// The same, where the command goes on.
+    pub fn warning(&self) -> String {
+        self.labeled("warning")
+    }
+
+    fn labeled(&self, label: &str) -> String {
+        let mut lines = vec![format!("{label}: {}", clean(&self.message))];
         lines.extend(self.causes.iter().map(|cause| format!("  caused by: {}", clean(cause))));
         lines.extend(self.hint.iter().map(|hint| format!("hint: {}", clean(hint))));
         lines.join("\n")

@@ -5,6 +5,8 @@
 //! look for what seldom happens by chance: replacements land on any node that takes them, or where
 //! that hurts those of one workload most.
 
+mod facts;
+
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -19,12 +21,13 @@ use crate::kubernetes::scheduling::{
 use crate::kubernetes::workloads::Owner;
 use crate::kubernetes::{host_ports, selectors};
 
+use self::facts::facts;
 use super::chooser::Chooser;
 use super::ids::{ControllerId, List, ReplacementId};
-use super::model::{Candidate, Controller, DeletionBlocker, Model};
+use super::model::{Controller, DeletionBlocker, Model};
 use super::pending::{self, PendingRival};
 use super::play::Play;
-use super::state::{Progress, State, TerminationGrace};
+use super::state::{State, TerminationGrace};
 
 /// Up to so many ways are played one by one.
 const LISTED: usize = 24;
@@ -372,38 +375,6 @@ fn termination_grace(model: &Model<'_>, chooser: &mut Chooser) -> TerminationGra
     let asked_twice = model.controllers.iter().any(|it| it.start.calls_webhooks_twice());
     let ways = [TerminationGrace::No, TerminationGrace::UntilBound, TerminationGrace::UntilCreated];
     ways[chooser.pick(if asked_twice { 3 } else { 2 })]
-}
-
-/// What a play tells, as numbers: a further one that tells the same adds nothing.
-fn facts<'a>(model: &Model<'a>, end: &State<'a>) -> Vec<(u8, usize, usize)> {
-    let mut facts = Vec::new();
-    let mut waiting = 0;
-    for (turn, outcome) in end.ended.iter().enumerate() {
-        facts.push((0, turn, *outcome as usize));
-    }
-    for replacement in &end.replacements {
-        let how = match replacement.progress {
-            Progress::NotCreated => 0,
-            Progress::Gated => 1,
-            Progress::Pending | Progress::Nominated { .. } => 2,
-            Progress::Placed { crashes: true, .. } => 3,
-            Progress::Placed { crashes: false, .. } => continue,
-        };
-        waiting += 1;
-        facts.push((1, replacement.controller.into(), how));
-    }
-    facts.push((2, 0, waiting));
-    for (index, low) in end.workload_lows.iter().enumerate() {
-        facts.push((3, index, usize::from(low.certain > 0) + usize::from(low.possible > 0)));
-    }
-    for (index, low) in end.backend_lows.iter().enumerate() {
-        facts.push((4, index, usize::from(low.certain > 0) + usize::from(low.possible > 0)));
-    }
-    for (id, fate) in end.fates.with_ids() {
-        let kind = model.candidates[id].controller.map_or(id.into(), usize::from);
-        facts.push((5, kind, usize::from(fate.stands())));
-    }
-    facts
 }
 
 /// A replacement of a controller, read when it is first asked for.

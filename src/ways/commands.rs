@@ -10,7 +10,6 @@ use crate::cluster::objects::{HorizontalPodAutoscaler, PodDisruptionBudget, Tole
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::kubectl::Kubectl;
 use crate::kubernetes::eviction;
-use crate::kubernetes::workloads::WorkloadKey;
 use crate::report::document::{ServedKind, Until};
 use crate::simulation::before::Before;
 use crate::text::harmless;
@@ -147,7 +146,7 @@ impl Writer<'_> {
                 self.patch("deployment", &name, &tolerations::patch(list).to_string())
             };
             let rollout =
-                ["rollout", "status", &reference(workload), "-n", namespace, "--timeout=10m"];
+                ["rollout", "status", &workload.reference(), "-n", namespace, "--timeout=10m"];
             commands.before.extend([patch(&new), self.kubectl.line(rollout)]);
             commands.after.push(patch(&old));
         }
@@ -166,7 +165,7 @@ impl Writer<'_> {
             if checks::autoscaler(self.snapshot, workload).is_none() {
                 for (group, number) in [(&mut more, desired + added), (&mut as_before, desired)] {
                     let key = (workload.namespace.clone(), number);
-                    group.entry(key).or_default().push(reference(workload));
+                    group.entry(key).or_default().push(workload.reference());
                 }
             }
         }
@@ -174,7 +173,7 @@ impl Writer<'_> {
         let gaining = self.judged.ready.iter();
         for (workload, number) in gaining.filter(|(key, _)| kinds.contains(&key.kind.as_str())) {
             let key = (workload.namespace.clone(), *number);
-            ready.entry(key).or_default().push(reference(workload));
+            ready.entry(key).or_default().push(workload.reference());
         }
         let scale = |((namespace, number), names): ((String, i64), Vec<String>)| {
             let replicas = format!("--replicas={number}");
@@ -198,7 +197,7 @@ impl Writer<'_> {
             let never = losses.any(|loss| loss.of(workload) && loss.after_uncordon.least < *number);
             if changes.iter().any(scaled) && !never {
                 let key = (workload.namespace.clone(), *number);
-                whole.entry(key).or_default().push(reference(workload));
+                whole.entry(key).or_default().push(workload.reference());
             }
         }
         whole.into_iter().map(|ready| self.wait(ready)).collect()
@@ -294,9 +293,4 @@ impl Writer<'_> {
         }
         neglected
     }
-}
-
-/// `kind/name`, as kubectl takes it.
-fn reference(workload: &WorkloadKey) -> String {
-    format!("{}/{}", workload.kind.to_lowercase(), workload.name)
 }

@@ -42,7 +42,7 @@ pub fn command(
 #[derive(Default)]
 struct Moved {
     /// Workloads of which kubectl follows the rollout.
-    workloads: BTreeSet<String>,
+    workloads: BTreeSet<WorkloadKey>,
     /// Pods that are made again under their names.
     pods: BTreeSet<String>,
 }
@@ -70,23 +70,22 @@ pub fn waits<'r>(
     let mut commands = Vec::new();
     for (namespace, moved) in moved {
         let wait = |words: [&str; 2], objects: &[String]| wait(kubectl, namespace, words, objects);
-        let (mut workloads, pods) = (Vec::from_iter(moved.workloads), Vec::from_iter(moved.pods));
-        workloads.retain(|workload| {
+        let (mut workloads, pods) = (Vec::new(), Vec::from_iter(moved.pods));
+        for workload in moved.workloads {
             const READY: &str = "--for=jsonpath={.status.readyReplicas}";
-            let until = match left_of(losses, namespace, workload) {
-                Some(0) => return false,
+            let until = match (left_of(losses, &workload), ready_of_some(cluster, &workload)) {
+                (Some(0), _) | (None, Some(0)) => continue,
                 // How many of them come back may depend on where they land: the field is there
                 // while one is Ready.
-                Some(_) => READY.to_owned(),
-                None => match ready_of_some(cluster, namespace, workload) {
-                    None => return true,
-                    Some(0) => return false,
-                    Some(ready) => format!("{READY}={ready}"),
-                },
+                (Some(_), _) => READY.to_owned(),
+                (None, Some(ready)) => format!("{READY}={ready}"),
+                (None, None) => {
+                    workloads.push(workload.reference());
+                    continue;
+                }
             };
-            commands.push(wait(["wait", &until], std::slice::from_ref(workload)));
-            false
-        });
+            commands.push(wait(["wait", &until], &[workload.reference()]));
+        }
         if !workloads.is_empty() {
             commands.push(wait(["rollout", "status"], &workloads));
         }
@@ -123,10 +122,10 @@ fn same_name(row: &EvictionRow, snapshot: &Snapshot) -> Option<String> {
     (of_set || returns).then(|| format!("pod/{name}"))
 }
 
-/// The pod's workload as `kubectl rollout status` takes it, if it can wait for it.
-fn workload(row: &EvictionRow, snapshot: &Snapshot) -> Option<String> {
+/// The pod's workload, if `kubectl rollout status` can wait for it.
+fn workload(row: &EvictionRow, snapshot: &Snapshot) -> Option<WorkloadKey> {
     let owner = row.owner.as_ref()?;
-    match owner.kind.as_str() {
+    let (kind, name) = match owner.kind.as_str() {
         "ReplicaSet" => {
             let deployment = match snapshot.replica_sets.find(&row.namespace, &owner.name) {
                 Some(controller) => controller.metadata.controller()?.name.clone(),
@@ -137,37 +136,30 @@ fn workload(row: &EvictionRow, snapshot: &Snapshot) -> Option<String> {
                     owner.name.strip_suffix(hash.as_str())?.strip_suffix('-')?.to_owned()
                 }
             };
-            Some(format!("deployment/{deployment}"))
+            ("Deployment", deployment)
         }
         "StatefulSet" => {
             let set = snapshot.stateful_sets.find(&row.namespace, &owner.name);
             let waits = set.is_none_or(|set| set.spec.update_strategy.kind != "OnDelete");
-            waits.then(|| format!("statefulset/{}", owner.name))
+            waits.then(|| ("StatefulSet", owner.name.clone()))?
         }
-        _ => None,
-    }
+        _ => return None,
+    };
+    Some(WorkloadKey { kind: kind.to_owned(), namespace: row.namespace.clone(), name })
 }
 
 /// How many replicas of a workload are Ready after the uncordon, where others never are again.
-fn left_of(losses: &[WorkloadLoss], namespace: &str, workload: &str) -> Option<i64> {
-    let its = |loss: &&WorkloadLoss| {
-        loss.namespace == namespace
-            && workload == format!("{}/{}", loss.kind.to_lowercase(), loss.name)
-    };
-    let loss = losses.iter().find(its)?;
+fn left_of(losses: &[WorkloadLoss], workload: &WorkloadKey) -> Option<i64> {
+    let loss = losses.iter().find(|loss| loss.of(workload))?;
     (loss.after_uncordon.most < loss.before).then_some(loss.after_uncordon.most)
 }
 
 /// How many replicas were Ready of a Deployment that was not whole: it may never be.
-fn ready_of_some(cluster: &Before<'_>, namespace: &str, workload: &str) -> Option<i64> {
-    let name = workload.strip_prefix("deployment/")?;
-    let deployment = cluster.snapshot().deployments.find(namespace, name)?;
+fn ready_of_some(cluster: &Before<'_>, workload: &WorkloadKey) -> Option<i64> {
+    let deployment = cluster.snapshot().deployments.find(&workload.namespace, &workload.name);
+    let deployment = deployment.filter(|_| workload.kind == "Deployment")?;
     let (status, desired) = (&deployment.status, deployment.spec.replicas.unwrap_or(1));
-    let made = cluster.of_workload(&WorkloadKey {
-        kind: "Deployment".to_owned(),
-        namespace: namespace.to_owned(),
-        name: name.to_owned(),
-    });
+    let made = cluster.of_workload(workload);
     // The status is of the time of reading, and steps before may have made others Ready.
     let pods = Vec::from_iter(made.iter().flat_map(|made| &made.pods));
     let ready = match pods.is_empty() {

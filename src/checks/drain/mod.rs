@@ -177,7 +177,7 @@ impl Context<'_> {
         let text = format!("{text}{}", lasting(writes_back(self.snapshot, key)));
         let scale = self.kubectl.line([
             "scale",
-            &format!("{}/{}", key.kind.to_lowercase(), key.name),
+            &key.reference(),
             "-n",
             &key.namespace,
             &format!("--replicas={replicas}"),

@@ -187,7 +187,7 @@ pub fn names(review: &Review<'_>) -> Vec<String> {
         .guarded
         .iter()
         .map(|guarded| match &guarded.key {
-            Some(key) => format!("{}/{}", key.kind.to_lowercase(), key.name),
+            Some(key) => key.reference(),
             None => "pods without a controller".to_owned(),
         })
         .collect()
@@ -412,7 +412,7 @@ fn allow_one(facts: &Facts<'_>, review: &Review<'_>) -> Remedy {
             format!("run {replicas} replicas of {}:", key.name),
             Some(facts.kubectl.line([
                 "scale",
-                &format!("{}/{}", key.kind.to_lowercase(), key.name),
+                &key.reference(),
                 "-n",
                 &meta.namespace,
                 &format!("--replicas={replicas}"),

@@ -290,7 +290,7 @@ impl<'a> Workload<'a> {
 
     /// `kind/name`, as kubectl takes it.
     pub fn reference(&self) -> String {
-        format!("{}/{}", self.key.kind.to_lowercase(), self.key.name)
+        self.key.reference()
     }
 }
 

@@ -67,6 +67,11 @@ impl WorkloadKey {
             name: deployment.metadata.name.clone(),
         }
     }
+
+    /// `kind/name`, as kubectl takes it.
+    pub fn reference(&self) -> String {
+        format!("{}/{}", self.kind.to_lowercase(), self.name)
+    }
 }
 
 impl std::fmt::Display for WorkloadKey {

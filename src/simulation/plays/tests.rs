@@ -10,6 +10,7 @@ use super::super::assume::Assume;
 use super::super::before::Before;
 use super::super::model::PodTemplates;
 use super::Strategy;
+use super::facts::Fact;
 use super::*;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::testing::snapshot;
@@ -118,7 +119,7 @@ fn yaml(nodes: &[u32], workloads: &[Workload], pending: &[u32]) -> String {
     objects.join("\n---\n")
 }
 
-type Told = BTreeSet<(u8, usize, usize)>;
+type Told = BTreeSet<Fact>;
 
 fn told(model: &Model<'_>, ends: &[State<'_>]) -> Vec<Told> {
     ends.iter().map(|end| facts(model, end).into_iter().collect()).collect()
@@ -159,7 +160,8 @@ fn check(nodes: &[u32], workloads: &[Workload], pending: &[u32]) -> Result<(), T
     drawn.extend(plays.unusual());
     let drawn = all(&told(&model, &drawn));
     // How many find no room in all is a number of which chance may miss the last one.
-    let missed: Vec<_> = listed.difference(&drawn).filter(|(what, ..)| *what != 2).collect();
+    let missed: Vec<_> =
+        listed.difference(&drawn).filter(|fact| !matches!(fact, Fact::NotRunning(_))).collect();
     prop_assert!(missed.is_empty(), "{missed:?} of {listed:?}");
     Ok(())
 }

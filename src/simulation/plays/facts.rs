@@ -1,0 +1,49 @@
+//! What a play shows. Plays by chance go on until they show no new fact.
+
+use crate::findings::outcome::DrainOutcome;
+use crate::simulation::ids::{BackendId, CandidateId, ControllerId, WorkloadId};
+use crate::simulation::model::Model;
+use crate::simulation::state::{Low, Progress, State};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Fact {
+    /// How the drain of the node with this turn ends.
+    Outcome(usize, DrainOutcome),
+    NotCreated(ControllerId),
+    Gated(ControllerId),
+    Pending(ControllerId),
+    Crashes(ControllerId),
+    /// How many replacements do not run.
+    NotRunning(usize),
+    Workload(WorkloadId, Down),
+    Backend(BackendId, Down),
+    /// Whether a pod stays. The pods of one controller are alike.
+    Stays(ControllerId, bool),
+    UnmanagedStays(CandidateId, bool),
+}
+
+/// Whether nothing is Ready at some moment: with the luckiest timing, and with the unluckiest.
+type Down = (bool, bool);
+
+fn down(low: &Low) -> Down {
+    (low.certain <= 0, low.possible <= 0)
+}
+
+pub(super) fn facts<'a>(model: &Model<'a>, end: &State<'a>) -> Vec<Fact> {
+    let not_running = end.replacements.iter().filter_map(|one| match one.progress {
+        Progress::NotCreated => Some(Fact::NotCreated(one.controller)),
+        Progress::Gated => Some(Fact::Gated(one.controller)),
+        Progress::Pending | Progress::Nominated { .. } => Some(Fact::Pending(one.controller)),
+        Progress::Placed { crashes, .. } => crashes.then_some(Fact::Crashes(one.controller)),
+    });
+    let mut facts = Vec::from_iter(not_running);
+    facts.push(Fact::NotRunning(facts.len()));
+    facts.extend(end.ended.iter().enumerate().map(|(turn, how)| Fact::Outcome(turn, *how)));
+    facts.extend(end.workload_lows.with_ids().map(|(id, low)| Fact::Workload(id, down(low))));
+    facts.extend(end.backend_lows.with_ids().map(|(id, low)| Fact::Backend(id, down(low))));
+    facts.extend(end.fates.with_ids().map(|(id, fate)| match model.candidates[id].controller {
+        Some(controller) => Fact::Stays(controller, fate.stands()),
+        None => Fact::UnmanagedStays(id, fate.stands()),
+    }));
+    facts
+}
