@@ -13,9 +13,9 @@ use serde_json::Value;
 
 use crate::api::{Api, condition, namespace, text};
 use crate::cluster::Cluster;
-use crate::kubelet::Kubelets;
-use crate::state::{Drain, State};
-use crate::{COMPONENTS, components, load, observed, quiet, random};
+use crate::scene::Scene;
+use crate::state::Drain;
+use crate::{COMPONENTS, components, observed, quiet, random};
 
 /// Names the state whose way out a process inside a namespace follows.
 pub const ADVICE: &str = "CONTROL_PLANE_ADVICE";
@@ -75,20 +75,14 @@ fn follow(file: &Path) -> Result<(), Failed> {
 
 /// Asks, does what is advised, and returns what is wrong.
 pub fn play(file: &Path, components: &Path) -> Vec<String> {
-    let state = State::read(file);
-    let mut cluster = Cluster::start(components);
-    let api = Api::new(&cluster.kubeconfig);
-    let kubelets = Kubelets::start(&cluster, &state);
-    load::load(&state, &api, &mut cluster);
-    let drain = load::run_steps(&state, &api, &cluster, &kubelets);
-    let mut problems = Vec::new();
-    let said = Followed { cluster: &cluster, components, api: &api, drain }.play(&mut problems);
-    println!("ADVICE: {said}");
-    if !problems.is_empty() {
-        println!("{}", cluster.logs());
-    }
-    kubelets.stop();
-    problems
+    Scene::play(file, components, |scene| {
+        let Scene { cluster, api, .. } = scene;
+        let drain = scene.run_steps();
+        let mut problems = Vec::new();
+        let said = Followed { cluster, components, api, drain }.play(&mut problems);
+        println!("ADVICE: {said}");
+        problems
+    })
 }
 
 struct Followed<'a> {

@@ -10,13 +10,13 @@ use std::process::{Command, Output, Stdio};
 use std::sync::{Arc, Mutex};
 use std::thread;
 
-use libtest_mimic::{Failed, Trial};
+use libtest_mimic::Trial;
 use rcgen::{BasicConstraints, CertificateParams, IsCa, KeyPair};
 use rustls::pki_types::PrivateKeyDer;
 use serde_json::{Value, json};
 
 use crate::cluster::Cluster;
-use crate::{COMPONENTS, components};
+use crate::{components, scene};
 
 /// Set in the process inside a namespace that asks.
 pub const CONNECTION: &str = "CONTROL_PLANE_CONNECTION";
@@ -24,15 +24,7 @@ pub const CONNECTION: &str = "CONTROL_PLANE_CONNECTION";
 const SERVER: &str = "https://127.0.0.1:6443";
 
 pub fn trial() -> Trial {
-    Trial::test("connection", || {
-        let components = components::built()?;
-        let (passed, output) =
-            crate::play_apart(&[(CONNECTION, Path::new("-")), (COMPONENTS, &components)])?;
-        if std::env::var_os("VERBOSE").is_some() {
-            println!("{output}");
-        }
-        if passed { Ok(()) } else { Err(Failed::from(output)) }
-    })
+    Trial::test("connection", || scene::apart(&[(CONNECTION, Path::new("-"))]))
 }
 
 /// Tries each kubeconfig, and returns what is wrong.

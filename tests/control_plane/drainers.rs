@@ -2,7 +2,7 @@
 //! its entry in `src/drainers/table.rs` says, with a patience of seconds; it evicts by the real
 //! `kubectl drain`. `stuck` is asked about what it leaves.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Command, Output};
 use std::time::Duration;
 
@@ -12,9 +12,8 @@ use serde_json::{Value, json};
 
 use crate::api::{Api, text};
 use crate::cluster::Cluster;
-use crate::kubelet::Kubelets;
-use crate::state::State;
-use crate::{COMPONENTS, components, load, quiet};
+use crate::quiet;
+use crate::scene::{self, Scene};
 
 /// Names the drainer for which a process inside a namespace stands.
 pub const DRAINER: &str = "CONTROL_PLANE_DRAINER";
@@ -50,24 +49,17 @@ pub fn trials() -> Vec<Trial> {
 }
 
 fn apart(name: &str) -> Result<(), Failed> {
-    let components = components::built()?;
-    let name = PathBuf::from(name);
-    let (passed, output) = crate::play_apart(&[(DRAINER, &name), (COMPONENTS, &components)])?;
-    if std::env::var_os("VERBOSE").is_some() {
-        println!("{output}");
-    }
-    if passed { Ok(()) } else { Err(Failed::from(output)) }
+    scene::apart(&[(DRAINER, Path::new(name))])
 }
 
 /// Asks, lets the drainer do its work, and returns what was predicted wrongly.
 pub fn play(name: &Path, components: &Path) -> Vec<String> {
-    let name = name.to_str().expect("a name");
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(STATE);
+    Scene::play(&file, components, |scene| play_in(scene, name.to_str().expect("a name")))
+}
+
+fn play_in(Scene { cluster, api, .. }: &Scene, name: &str) -> Vec<String> {
     let by = name.strip_suffix(FREE).unwrap_or(name);
-    let state = State::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join(STATE));
-    let mut cluster = Cluster::start(components);
-    let api = Api::new(&cluster.kubeconfig);
-    let kubelets = Kubelets::start(&cluster, &state);
-    load::load(&state, &api, &mut cluster);
     let mut new: Vec<Value> = Vec::new();
     for number in (1..=POOL.len()).rev() {
         let path = format!("/api/v1/nodes/new-{number}");
@@ -83,12 +75,12 @@ pub fn play(name: &Path, components: &Path) -> Vec<String> {
             .expect("the budget");
     }
     let drainer = drainers::named(by).expect("a drainer");
-    let mut stand_in = StandIn { drainer, cluster: &cluster, api: &api, new };
+    let mut stand_in = StandIn { drainer, cluster, api, new };
     stand_in.rest();
     let asked = ["drain-plan", POOL[0], POOL[1], POOL[2], "--by", by];
-    let predicted = ask(&cluster, &asked);
+    let predicted = ask(cluster, &asked);
     // The same of one node, for which less is read.
-    let alone = ask(&cluster, &["drain-preflight", POOL[1], "--by", by]);
+    let alone = ask(cluster, &["drain-preflight", POOL[1], "--by", by]);
     let happened = stand_in.run();
     println!("{happened:#?}");
     let mut problems = happened.compare(&predicted);
@@ -97,11 +89,10 @@ pub fn play(name: &Path, components: &Path) -> Vec<String> {
         problems.push(format!("{} alone: {outcomes:?}, {}", POOL[1], alone["findings"]));
     }
     // The cordon came from kubectl, on behalf of the drainer.
-    problems.extend(stuck(&cluster, &POOL, &happened, "kubectl"));
+    problems.extend(stuck(cluster, &POOL, &happened, "kubectl"));
     if !problems.is_empty() {
         println!("{}", serde_json::to_string_pretty(&predicted).expect("a document"));
     }
-    kubelets.stop();
     problems
 }
 

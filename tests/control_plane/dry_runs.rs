@@ -6,15 +6,12 @@ use std::path::Path;
 use std::process::{Command, Output, Stdio};
 use std::time::{Duration, Instant};
 
-use libtest_mimic::{Failed, Trial};
+use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
 use crate::api::{Api, text};
 use crate::cluster::Cluster;
-use crate::kubelet::Kubelets;
-use crate::load;
-use crate::state::State;
-use crate::{COMPONENTS, components};
+use crate::scene::{self, Scene};
 
 /// Names the state that a process inside a namespace plays.
 pub const DRY_RUNS: &str = "CONTROL_PLANE_DRY_RUNS";
@@ -22,38 +19,24 @@ pub const DRY_RUNS: &str = "CONTROL_PLANE_DRY_RUNS";
 const STATE: &str = "tests/control_plane/dry-runs/tried.yaml";
 
 pub fn trial() -> Trial {
-    Trial::test("dry_runs", || {
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(STATE);
-        let components = components::built()?;
-        let (passed, output) = crate::play_apart(&[(DRY_RUNS, &file), (COMPONENTS, &components)])?;
-        if std::env::var_os("VERBOSE").is_some() {
-            println!("{output}");
-        }
-        if passed { Ok(()) } else { Err(Failed::from(output)) }
-    })
+    scene::trial("dry_runs", DRY_RUNS, STATE)
 }
 
 /// Asks with and without the flag, and returns what is wrong.
 pub fn play(file: &Path, components: &Path) -> Vec<String> {
-    let state = State::read(file);
-    let mut cluster = Cluster::start(components);
-    let api = Api::new(&cluster.kubeconfig);
-    let kubelets = Kubelets::start(&cluster, &state);
-    load::load(&state, &api, &mut cluster);
-    load::run_steps(&state, &api, &cluster, &kubelets);
-    wait_for_policy(&api);
-    let before = pods(&api);
-    let asked = Asked { cluster: &cluster, problems: Vec::new() };
-    let mut problems = asked.all();
-    if before != pods(&api) {
-        problems.push("pods were changed".to_owned());
-    }
-    problems.extend(writes(&cluster));
-    if !problems.is_empty() {
-        println!("{}", cluster.logs());
-    }
-    kubelets.stop();
-    problems
+    Scene::play(file, components, |scene| {
+        let Scene { cluster, api, .. } = scene;
+        scene.run_steps();
+        wait_for_policy(api);
+        let before = pods(api);
+        let asked = Asked { cluster, problems: Vec::new() };
+        let mut problems = asked.all();
+        if before != pods(api) {
+            problems.push("pods were changed".to_owned());
+        }
+        problems.extend(writes(cluster));
+        problems
+    })
 }
 
 /// Policies come into force a moment after they are created.

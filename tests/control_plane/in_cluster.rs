@@ -10,16 +10,13 @@ use std::process::{Command, Output, Stdio};
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::time::{Duration, Instant};
 
-use libtest_mimic::{Failed, Trial};
+use libtest_mimic::Trial;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::api::{Api, text};
 use crate::cluster::Cluster;
-use crate::kubelet::Kubelets;
-use crate::load;
-use crate::state::State;
-use crate::{COMPONENTS, components};
+use crate::scene::{self, Scene};
 
 /// Names the state that a process inside a namespace plays.
 pub const IN_CLUSTER: &str = "CONTROL_PLANE_IN_CLUSTER";
@@ -35,51 +32,36 @@ const POD: &str = "mount -t tmpfs none /run && mkdir -p /var/run/secrets/kuberne
 const BINARY: &str = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
 
 pub fn trial() -> Trial {
-    Trial::test("in_cluster", || {
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(STATE);
-        let components = components::built()?;
-        let (passed, output) =
-            crate::play_apart(&[(IN_CLUSTER, &file), (COMPONENTS, &components)])?;
-        if std::env::var_os("VERBOSE").is_some() {
-            println!("{output}");
-        }
-        if passed { Ok(()) } else { Err(Failed::from(output)) }
-    })
+    scene::trial("in_cluster", IN_CLUSTER, STATE)
 }
 
 /// Runs the examples before and after the budget is changed, and returns what is wrong.
 pub fn play(file: &Path, components: &Path) -> Vec<String> {
-    let state = State::read(file);
-    let mut cluster = Cluster::start(components);
-    let api = Api::new(&cluster.kubeconfig);
-    let kubelets = Kubelets::start(&cluster, &state);
-    load::load(&state, &api, &mut cluster);
-    load::run_steps(&state, &api, &cluster, &kubelets);
-    let (sender, pushed) = channel();
-    let gateway = TcpListener::bind("127.0.0.1:9091").expect("a free port");
-    std::thread::spawn(move || pushgateway(&gateway, &sender));
-    let mut examples = Examples { cluster: &cluster, api: &api, pushed, problems: Vec::new() };
-    let pod = examples.install();
-    let drains = r#"gpustack_ha_drain_outcome{node="n1",outcome="finishes",certainty="certain"} 1"#;
-    let hangs = r#"gpustack_ha_drain_outcome{node="n1",outcome="hangs",certainty="certain"} 1"#;
-    let cause = r#"gpustack_ha_drain_cause{node="n1",code="pdb-blocks-drain",namespace="app",object="poddisruptionbudget/ledger"} 1"#;
+    Scene::play(file, components, |scene| {
+        let Scene { cluster, api, .. } = scene;
+        scene.run_steps();
+        let (sender, pushed) = channel();
+        let gateway = TcpListener::bind("127.0.0.1:9091").expect("a free port");
+        std::thread::spawn(move || pushgateway(&gateway, &sender));
+        let mut examples = Examples { cluster, api, pushed, problems: Vec::new() };
+        let pod = examples.install();
+        let drains =
+            r#"gpustack_ha_drain_outcome{node="n1",outcome="finishes",certainty="certain"} 1"#;
+        let hangs = r#"gpustack_ha_drain_outcome{node="n1",outcome="hangs",certainty="certain"} 1"#;
+        let cause = r#"gpustack_ha_drain_cause{node="n1",code="pdb-blocks-drain",namespace="app",object="poddisruptionbudget/ledger"} 1"#;
 
-    examples.metrics(&pod, &[drains]);
-    examples.budget(2);
-    examples.metrics(&pod, &[hangs, cause]);
-    examples.assistant("UNSAFE: Draining n1 hangs");
-    examples.upgrade(1);
-    examples.machine(true);
-    examples.budget(1);
-    examples.upgrade(0);
-    examples.machine(false);
+        examples.metrics(&pod, &[drains]);
+        examples.budget(2);
+        examples.metrics(&pod, &[hangs, cause]);
+        examples.assistant("UNSAFE: Draining n1 hangs");
+        examples.upgrade(1);
+        examples.machine(true);
+        examples.budget(1);
+        examples.upgrade(0);
+        examples.machine(false);
 
-    let problems = examples.problems;
-    if !problems.is_empty() {
-        println!("{}", cluster.logs());
-    }
-    kubelets.stop();
-    problems
+        examples.problems
+    })
 }
 
 /// Passes on what is put to it.

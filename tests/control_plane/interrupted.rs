@@ -13,16 +13,13 @@ use std::process::Command;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
-use libtest_mimic::{Failed, Trial};
+use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
 use crate::api::{Api, text};
-use crate::cluster::Cluster;
-use crate::kubelet::Kubelets;
 use crate::maintenance::elect;
-use crate::state::State;
+use crate::scene::{self, Scene};
 use crate::terminal::{Ended, Run, Way};
-use crate::{COMPONENTS, components, load};
 
 /// Names the state on which a process inside a namespace interrupts the commands.
 pub const INTERRUPTED: &str = "CONTROL_PLANE_INTERRUPTED";
@@ -48,50 +45,34 @@ exec "$REAL" "$@"
 "#;
 
 pub fn trial() -> Trial {
-    Trial::test("interrupted", || {
-        let components = components::built()?;
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(STATE);
-        let (passed, output) =
-            crate::play_apart(&[(INTERRUPTED, &file), (COMPONENTS, &components)])?;
-        if std::env::var_os("VERBOSE").is_some() {
-            println!("{output}");
-        }
-        if passed { Ok(()) } else { Err(Failed::from(output)) }
-    })
+    scene::trial("interrupted", INTERRUPTED, STATE)
 }
 
 /// Interrupts the commands one after the other, and returns what is wrong.
 pub fn play(file: &Path, components: &Path) -> Vec<String> {
-    let state = State::read(file);
-    let mut cluster = Cluster::start(components);
-    let api = Api::new(&cluster.kubeconfig);
-    let kubelets = Kubelets::start(&cluster, &state);
-    load::load(&state, &api, &mut cluster);
-    let (over, gap) = (AtomicBool::new(false), AtomicU64::new(0));
-    let play = |name: &str, node: &'static str| Play {
-        api: Api::new(&cluster.kubeconfig),
-        kubeconfig: &cluster.kubeconfig,
-        components,
-        folder: cluster.file(name),
-        node,
-    };
-    let problems = std::thread::scope(|scope| {
-        scope.spawn(|| elect(&Api::new(&cluster.kubeconfig), &over, &gap));
-        // A drain and a plan each have a node of their own, a drill wants none to be cordoned.
-        let drains = scope.spawn(|| play("drains", "n4").drains());
-        let scripts = scope.spawn(|| play("scripts", "n5").scripts());
-        let mut problems = drains.join().expect("the drains");
-        problems.extend(scripts.join().expect("the scripts"));
-        problems.extend(play("drills", "").drills());
-        problems.extend(play("refusals", "").refusals());
-        over.store(true, Ordering::Relaxed);
-        problems
-    });
-    if !problems.is_empty() {
-        println!("{}", cluster.logs());
-    }
-    kubelets.stop();
-    problems
+    Scene::play(file, components, |scene| {
+        let Scene { cluster, .. } = scene;
+        let (over, gap) = (AtomicBool::new(false), AtomicU64::new(0));
+        let play = |name: &str, node: &'static str| Play {
+            api: Api::new(&cluster.kubeconfig),
+            kubeconfig: &cluster.kubeconfig,
+            components,
+            folder: cluster.file(name),
+            node,
+        };
+        std::thread::scope(|scope| {
+            scope.spawn(|| elect(&Api::new(&cluster.kubeconfig), &over, &gap));
+            // A drain and a plan each have a node of their own, a drill wants none to be cordoned.
+            let drains = scope.spawn(|| play("drains", "n4").drains());
+            let scripts = scope.spawn(|| play("scripts", "n5").scripts());
+            let mut problems = drains.join().expect("the drains");
+            problems.extend(scripts.join().expect("the scripts"));
+            problems.extend(play("drills", "").drills());
+            problems.extend(play("refusals", "").refusals());
+            over.store(true, Ordering::Relaxed);
+            problems
+        })
+    })
 }
 
 struct Play<'a> {

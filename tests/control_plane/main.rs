@@ -30,6 +30,7 @@ mod real_drainers;
 mod reality;
 mod record;
 mod rights;
+mod scene;
 mod selftest;
 mod sockets;
 mod state;

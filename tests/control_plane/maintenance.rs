@@ -9,15 +9,14 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
-use libtest_mimic::{Failed, Trial};
+use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
 use crate::api::{Api, condition, text};
 use crate::cluster::Cluster;
 use crate::connection::{join, listen};
-use crate::kubelet::Kubelets;
-use crate::state::State;
-use crate::{COMPONENTS, components, load, quiet};
+use crate::scene::{self, Scene};
+use crate::{load, quiet};
 
 /// Names the state on which a process inside a namespace runs the commands.
 pub const MAINTENANCE: &str = "CONTROL_PLANE_MAINTENANCE";
@@ -30,41 +29,26 @@ const LEASE: &str =
 const PATIENCE: Duration = Duration::from_secs(30);
 
 pub fn trial() -> Trial {
-    Trial::test("maintenance", || {
-        let components = components::built()?;
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(STATE);
-        let (passed, output) =
-            crate::play_apart(&[(MAINTENANCE, &file), (COMPONENTS, &components)])?;
-        if std::env::var_os("VERBOSE").is_some() {
-            println!("{output}");
-        }
-        if passed { Ok(()) } else { Err(Failed::from(output)) }
-    })
+    scene::trial("maintenance", MAINTENANCE, STATE)
 }
 
 /// Runs the commands one after the other, and returns what is wrong.
 pub fn play(file: &Path, components: &Path) -> Vec<String> {
-    let state = State::read(file);
-    let mut cluster = Cluster::start(components);
-    let api = Api::new(&cluster.kubeconfig);
-    let kubelets = Kubelets::start(&cluster, &state);
-    load::load(&state, &api, &mut cluster);
-    let play = Play { cluster: &cluster, components, api: &api };
-    let mut problems = Vec::new();
-    let (over, gap) = (AtomicBool::new(false), AtomicU64::new(2));
-    std::thread::scope(|scope| {
-        scope.spawn(|| elect(&Api::new(&play.cluster.kubeconfig), &over, &gap));
-        play.drill(&gap, &mut problems);
-        play.drain(&mut problems);
-        play.writes(&mut problems);
-        over.store(true, Ordering::Relaxed);
-    });
-    play.stops(&mut problems);
-    if !problems.is_empty() {
-        println!("{}", cluster.logs());
-    }
-    kubelets.stop();
-    problems
+    Scene::play(file, components, |scene| {
+        let Scene { cluster, api, .. } = scene;
+        let play = Play { cluster, components, api };
+        let mut problems = Vec::new();
+        let (over, gap) = (AtomicBool::new(false), AtomicU64::new(2));
+        std::thread::scope(|scope| {
+            scope.spawn(|| elect(&Api::new(&play.cluster.kubeconfig), &over, &gap));
+            play.drill(&gap, &mut problems);
+            play.drain(&mut problems);
+            play.writes(&mut problems);
+            over.store(true, Ordering::Relaxed);
+        });
+        play.stops(&mut problems);
+        problems
+    })
 }
 
 struct Play<'a> {

@@ -8,15 +8,14 @@ use std::process::{Command, Output, Stdio};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
-use libtest_mimic::{Failed, Trial};
+use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
 use crate::api::{Api, text};
 use crate::cluster::Cluster;
-use crate::kubelet::Kubelets;
 use crate::maintenance::elect;
-use crate::state::State;
-use crate::{COMPONENTS, components, load, quiet};
+use crate::quiet;
+use crate::scene::{self, Scene};
 
 /// Names the state on which a process inside a namespace carries out a plan.
 pub const PLAN: &str = "CONTROL_PLANE_PLAN";
@@ -30,46 +29,32 @@ if [ "$NODE" = n1 ] && [ ! -f stopped ]; then touch stopped; kill -INT "$PPID"; 
 kubectl patch node "$NODE" --subresource=status --type=merge -p '{"status": {"nodeInfo": {"bootID": "second"}}}'"#;
 
 pub fn trial() -> Trial {
-    Trial::test("plan", || {
-        let components = components::built()?;
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(STATE);
-        let (passed, output) = crate::play_apart(&[(PLAN, &file), (COMPONENTS, &components)])?;
-        if std::env::var_os("VERBOSE").is_some() {
-            println!("{output}");
-        }
-        if passed { Ok(()) } else { Err(Failed::from(output)) }
-    })
+    scene::trial("plan", PLAN, STATE)
 }
 
 /// Plans, carries out, and returns what is wrong.
 pub fn play(file: &Path, components: &Path) -> Vec<String> {
-    let state = State::read(file);
-    let mut cluster = Cluster::start(components);
-    let api = Api::new(&cluster.kubeconfig);
-    let kubelets = Kubelets::start(&cluster, &state);
-    load::load(&state, &api, &mut cluster);
-    for node in api.list("/api/v1/nodes") {
-        let path = format!("/api/v1/nodes/{}/status", text(&node, "/metadata/name"));
-        let booted = json!({"status": {"nodeInfo": {"bootID": "first"}}});
-        api.merge(&path, &booted).expect("a node's status");
-    }
-    let (over, gap) = (AtomicBool::new(false), AtomicU64::new(1));
-    let mut problems = Vec::new();
-    std::thread::scope(|scope| {
-        scope.spawn(|| elect(&Api::new(&cluster.kubeconfig), &over, &gap));
-        let watch = scope.spawn(|| unserved(&Api::new(&cluster.kubeconfig), &over));
-        carry_out(&cluster, components, &api, &mut problems);
-        over.store(true, Ordering::Relaxed);
-        let unserved = watch.join().expect("the watch");
-        if !unserved.is_empty() {
-            problems.push(format!("unserved meanwhile: {unserved:?}"));
+    Scene::play(file, components, |scene| {
+        let Scene { cluster, api, .. } = scene;
+        for node in api.list("/api/v1/nodes") {
+            let path = format!("/api/v1/nodes/{}/status", text(&node, "/metadata/name"));
+            let booted = json!({"status": {"nodeInfo": {"bootID": "first"}}});
+            api.merge(&path, &booted).expect("a node's status");
         }
-    });
-    if !problems.is_empty() {
-        println!("{}", cluster.logs());
-    }
-    kubelets.stop();
-    problems
+        let (over, gap) = (AtomicBool::new(false), AtomicU64::new(1));
+        let mut problems = Vec::new();
+        std::thread::scope(|scope| {
+            scope.spawn(|| elect(&Api::new(&cluster.kubeconfig), &over, &gap));
+            let watch = scope.spawn(|| unserved(&Api::new(&cluster.kubeconfig), &over));
+            carry_out(cluster, components, api, &mut problems);
+            over.store(true, Ordering::Relaxed);
+            let unserved = watch.join().expect("the watch");
+            if !unserved.is_empty() {
+                problems.push(format!("unserved meanwhile: {unserved:?}"));
+            }
+        });
+        problems
+    })
 }
 
 fn carry_out(cluster: &Cluster, components: &Path, api: &Api, problems: &mut Vec<String>) {

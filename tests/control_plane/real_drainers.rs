@@ -16,9 +16,8 @@ use serde_json::Value;
 use crate::api::{Api, text};
 use crate::cluster::Cluster;
 use crate::drainers::{self, Happened};
-use crate::kubelet::Kubelets;
-use crate::state::State;
-use crate::{COMPONENTS, components, load, quiet};
+use crate::scene::{self, Scene};
+use crate::{load, quiet};
 
 /// Names the case that a process inside a namespace plays.
 pub const REAL: &str = "CONTROL_PLANE_REAL_DRAINER";
@@ -69,36 +68,26 @@ fn apart(case: &Case, program: PathBuf) -> Result<(), Failed> {
         "karpenter" => karpenter::built()?,
         _ => fs::canonicalize(program).map_err(|error| error.to_string())?,
     };
-    let components = components::built()?;
-    let environment =
-        [(REAL, Path::new(case.name)), (COMPONENTS, &components), (PROGRAM, &program)];
-    let (passed, output) = crate::play_apart(&environment)?;
-    if std::env::var_os("VERBOSE").is_some() {
-        println!("{output}");
-    }
-    if passed { Ok(()) } else { Err(Failed::from(output)) }
+    scene::apart(&[(REAL, Path::new(case.name)), (PROGRAM, &program)])
 }
 
 /// Plays a case, and returns what was predicted wrongly.
 pub fn play(name: &Path, components: &Path) -> Vec<String> {
     let case = cases().find(|case| Path::new(case.name) == name).expect("a case");
-    let state = State::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join(STATE));
-    let mut cluster = Cluster::start(components);
-    let api = Api::new(&cluster.kubeconfig);
-    let kubelets = Kubelets::start(&cluster, &state);
-    load::load(&state, &api, &mut cluster);
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(STATE);
+    Scene::play(&file, components, |scene| play_in(scene, &case))
+}
+
+fn play_in(Scene { cluster, api, .. }: &Scene, case: &Case) -> Vec<String> {
     let program = std::env::var_os(PROGRAM).expect("a program").into();
-    let (cluster, api) = (&cluster, &api);
     let mut stage =
         Stage { cluster, api, program, by: case.by, problems: Vec::new(), children: Vec::new() };
     stage.apply(case.with);
     (case.play)(&mut stage);
     let problems = std::mem::take(&mut stage.problems);
     if !problems.is_empty() {
-        println!("{}{}", cluster.logs(), stage.logs());
+        println!("{}", stage.logs());
     }
-    drop(stage);
-    kubelets.stop();
     problems
 }
 

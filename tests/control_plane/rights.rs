@@ -9,14 +9,13 @@ use std::process::{Command, Output, Stdio};
 use std::time::{Duration, Instant};
 
 use gpustack_ha::cluster::kinds::Kind;
-use libtest_mimic::{Failed, Trial};
+use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
-use crate::api::{Api, namespace, text};
+use crate::api::{namespace, text};
 use crate::cluster::Cluster;
-use crate::kubelet::Kubelets;
-use crate::load;
-use crate::state::{Drain, State};
+use crate::scene::{self, Scene};
+use crate::state::Drain;
 use crate::views;
 use crate::{COMPONENTS, components, network};
 
@@ -33,12 +32,7 @@ pub fn trials() -> Vec<Trial> {
             let file = Path::new(env!("CARGO_MANIFEST_DIR"))
                 .join(format!("tests/control_plane/states/{name}.yaml"));
             let components = components::built()?;
-            let (passed, output) =
-                network::run_isolated(&[(RIGHTS, &file), (COMPONENTS, &components)])?;
-            if std::env::var_os("VERBOSE").is_some() {
-                println!("{output}");
-            }
-            if passed { Ok(()) } else { Err(Failed::from(output)) }
+            scene::concluded(network::run_isolated(&[(RIGHTS, &file), (COMPONENTS, &components)])?)
         })
     };
     STATES.into_iter().map(trial).collect()
@@ -47,28 +41,22 @@ pub fn trials() -> Vec<Trial> {
 /// Plays a state up to its drain, and returns what is wrong with the answers of users with some
 /// rights.
 pub fn play(file: &Path, components: &Path) -> Vec<String> {
-    let state = State::read(file);
-    let mut cluster = Cluster::start(components);
-    let api = Api::new(&cluster.kubeconfig);
-    let kubelets = Kubelets::start(&cluster, &state);
-    load::load(&state, &api, &mut cluster);
-    let drain = load::run_steps(&state, &api, &cluster, &kubelets);
-    let mut problems = Vec::new();
-    let pods = api.list("/api/v1/pods");
-    let drained =
-        pods.iter().find(|pod| drain.nodes.iter().any(|node| node == text(pod, "/spec/nodeName")));
-    let users =
-        Users { cluster: &cluster, drain, one: namespace(drained.expect("a pod to drain")) };
-    users.grant();
-    users.suffice(&mut problems);
-    users.taken_away(&mut problems);
-    users.one_namespace(&mut problems);
-    users.never_write(&mut problems);
-    if !problems.is_empty() {
-        println!("{}", cluster.logs());
-    }
-    kubelets.stop();
-    problems
+    Scene::play(file, components, |scene| {
+        let Scene { cluster, api, .. } = scene;
+        let drain = scene.run_steps();
+        let mut problems = Vec::new();
+        let pods = api.list("/api/v1/pods");
+        let drained = pods
+            .iter()
+            .find(|pod| drain.nodes.iter().any(|node| node == text(pod, "/spec/nodeName")));
+        let users = Users { cluster, drain, one: namespace(drained.expect("a pod to drain")) };
+        users.grant();
+        users.suffice(&mut problems);
+        users.taken_away(&mut problems);
+        users.one_namespace(&mut problems);
+        users.never_write(&mut problems);
+        problems
+    })
 }
 
 struct Users<'a> {
