@@ -12,6 +12,7 @@ expect:
   verdict: unsafe
   outcome: hangs
   findings: [finalizer-holds-pod]
+  absent: [webhook-blocks-eviction]
   happens: {outcome: finishes}
 ---
 apiVersion: apps/v1
