@@ -1,4 +1,4 @@
-//! Finalizers that keep an evicted pod, and who removes them.
+//! What keeps an evicted pod Terminating, such as a finalizer or a silent kubelet, and who lets it go.
 
 use crate::cluster::objects::{Pod, StringMap};
 use crate::cluster::snapshot::NODE_STATUS;
