@@ -16,7 +16,7 @@ mod table;
 
 pub use entry::{Demand, Drainer, End, Limit, NewNode, OldNode, Order, Pods, Setting, minutes};
 pub use marks::{Hold, Mark, at_work, owners};
-pub use patience::{as_set, set_in};
+pub use patience::{as_set, flag_values, set_in};
 pub use table::DRAINERS;
 
 /// The drainer with this name, or one of its other names.

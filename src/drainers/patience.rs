@@ -67,14 +67,7 @@ fn limit(drainer: &Drainer, snapshot: &Snapshot, node: &Node) -> Option<Duration
             }
         }
         Limit::DaemonSet { name, flag, .. } => {
-            let words = words(set(snapshot, name)?);
-            let mut values = words.iter().enumerate().filter_map(|(place, word)| {
-                match word.strip_prefix(flag)? {
-                    "" => words.get(place + 1).copied(),
-                    rest => rest.strip_prefix('='),
-                }
-            });
-            read(values.next_back().unwrap_or_default())
+            read(values(set(snapshot, name)?, flag).last().unwrap_or(&""))
         }
     }
 }
@@ -87,6 +80,23 @@ fn words(set: &DaemonSet) -> Vec<&str> {
     let containers = set.spec.template.spec.containers.iter();
     let words = containers.flat_map(|container| container.command.iter().chain(&container.args));
     words.map(String::as_str).collect()
+}
+
+/// The values that a flag is given, in their order.
+fn values<'s>(set: &'s DaemonSet, flag: &str) -> Vec<&'s str> {
+    let words = words(set);
+    let values =
+        words.iter().enumerate().filter_map(|(place, word)| match word.strip_prefix(flag)? {
+            "" => words.get(place + 1).copied(),
+            rest => rest.strip_prefix('='),
+        });
+    values.collect()
+}
+
+/// The same of the drainer's own DaemonSet, if it has one.
+pub fn flag_values<'s>(drainer: &Drainer, snapshot: &'s Snapshot, flag: &str) -> Vec<&'s str> {
+    let Limit::DaemonSet { name, .. } = drainer.limit else { return Vec::new() };
+    set(snapshot, name).map_or_else(Vec::new, |set| values(set, flag))
 }
 
 fn flagged(drainer: &Drainer, snapshot: &Snapshot, flag: &str) -> bool {

@@ -7,6 +7,7 @@
 //! What its order is cannot be told, so that a node which stops it may be the first or the last one.
 
 mod cluster;
+mod kured;
 mod summary;
 mod way_out;
 
@@ -53,7 +54,8 @@ pub fn assess(snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> Drai
     let mut run = Run::new(snapshot, found, asked, &arena);
     if refusing.is_empty() {
         let by_default = asked.request.nodes.len() * drainer.percent_at_once / 100;
-        let at_once = asked.at_once.unwrap_or(by_default.max(1));
+        let at_once =
+            asked.at_once.or(kured::concurrency(asked, snapshot)).unwrap_or(by_default.max(1));
         turns = asked.request.nodes.chunks(at_once).map(|nodes| run.turn(nodes)).collect();
     }
     let first = turns.iter().position(|turn| turn.end == Some(Certainty::Certain));

@@ -24,7 +24,7 @@ use crate::text::shell::shell_quote;
 use crate::ways;
 
 use super::cluster::{self, LocalClaim};
-use super::{Asked, Turn};
+use super::{Asked, Turn, kured};
 
 /// Up to so many nodes more are tried where pods stay Pending.
 const MORE: usize = 5;
@@ -85,6 +85,7 @@ pub(super) fn document(
         false => BTreeSet::new(),
     };
     findings.extend(lost.iter().map(|claim| lost_data(drainer, claim)));
+    findings.extend(kured::blockers(asked, end.snapshot));
     for finding in &mut findings {
         finding.accepted = request.accept.iter().any(|accepted| accepted.covers(finding));
     }
