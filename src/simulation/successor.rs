@@ -1,14 +1,17 @@
 //! The cluster after a drain and an uncordon, for the next drain.
 
 use std::cell::OnceCell;
+use std::collections::BTreeMap;
 
 use typed_arena::Arena;
 
 use crate::cluster::ids::{NodeId, PodId};
-use crate::cluster::objects::{Condition, Node, Pod, PodStatus, StringMap};
+use crate::cluster::objects::{Condition, Job, Node, Pod, PodStatus, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::outcome::DrainOutcome;
+use crate::kubernetes::workloads::Owner;
+use crate::kubernetes::workloads::job::{self, Judgement};
 
 use super::before::Before;
 use super::model::Candidate;
@@ -27,6 +30,8 @@ pub struct Changes {
     /// Replacements, and pods that found a node, each with the index of the one whose place it
     /// takes.
     pods: Vec<(PodId, Pod)>,
+    /// Jobs that have counted evicted pods as failed.
+    jobs: Vec<Job>,
 }
 
 impl Changes {
@@ -37,6 +42,9 @@ impl Changes {
         let nodes = !self.nodes.is_empty();
         if nodes {
             snapshot.objects.nodes.exchange(self.nodes);
+        }
+        if !self.jobs.is_empty() {
+            snapshot.objects.jobs.exchange(self.jobs);
         }
         let snapshot = clusters.alloc(snapshot);
         match pods {
@@ -113,6 +121,7 @@ fn changes(trace: &Trace<'_>, state: &State<'_>) -> Changes {
     let ended = trace.model.candidates.iter().zip(&state.fates);
     let ended = ended.filter(|(_, fate)| matches!(fate, PodFate::Gone(_)));
     let mut changes = Changes {
+        jobs: with_failures(trace, ended.clone().map(|(candidate, _)| candidate)),
         nodes: drained.filter(|node| node.spec.unschedulable).map(uncordoned).collect(),
         gone: ended.map(|(candidate, _)| candidate.index).collect(),
         pods: Vec::new(),
@@ -148,7 +157,8 @@ fn changes(trace: &Trace<'_>, state: &State<'_>) -> Changes {
                 if named_again {
                     pod.metadata.name = old.metadata.name.clone();
                 } else {
-                    stand_for(&mut pod, old);
+                    let counted = counts_as_failed(trace, &trace.model.candidates[candidate]);
+                    stand_for(&mut pod, old, counted);
                 }
                 pod.metadata.owner_references = old.metadata.owner_references.clone();
                 pod.metadata.labels = old.metadata.labels.or_other(occupant.labels);
@@ -172,15 +182,41 @@ fn changes(trace: &Trace<'_>, state: &State<'_>) -> Changes {
     changes
 }
 
+/// The pod's Job, if that counts its loss as a failure.
+fn counts_as_failed<'a>(trace: &Trace<'_>, candidate: &Candidate<'a>) -> Option<&'a Job> {
+    let Owner::Job(job) = candidate.owner else { return None };
+    let (likely, _) = job::judgements(job, !trace.model.flags.disable_eviction);
+    let running = !candidate.pod.finished() && !candidate.pod.metadata.terminating();
+    (running && likely != Judgement::Ignored).then_some(job)
+}
+
+/// The Jobs of the pods that are gone, each with fewer retries left for the next drain.
+fn with_failures<'c, 'a: 'c>(
+    trace: &Trace<'_>,
+    gone: impl Iterator<Item = &'c Candidate<'a>>,
+) -> Vec<Job> {
+    let mut jobs: BTreeMap<_, Job> = BTreeMap::new();
+    for job in gone.filter_map(|candidate| counts_as_failed(trace, candidate)) {
+        let name = (&job.metadata.namespace, &job.metadata.name);
+        let status = &mut jobs.entry(name).or_insert_with(|| job.clone()).status;
+        status.failed = status.failed.saturating_add(1);
+    }
+    jobs.into_values().collect()
+}
+
 /// Holds the name of the pod whose place another one has taken.
 const REPLACES: &str = "gpustack-ha/replaces";
 
 /// Names a pod by the one whose place it takes, as long as no cluster has given it a name.
-fn stand_for(pod: &mut Pod, old: &Pod) {
+fn stand_for(pod: &mut Pod, old: &Pod, failed_in: Option<&Job>) {
     let first = first_name(old);
     pod.metadata.name = format!("{first} (its replacement)");
     let mut annotations = StringMap::new();
     annotations.insert(REPLACES.into(), first.into());
+    if failed_in.is_some_and(|job| job.spec.backoff_limit_per_index.is_some()) {
+        let failures = job::index_failures(old).saturating_add(1);
+        annotations.insert(job::INDEX_FAILURES.into(), failures.to_string().into());
+    }
     pod.metadata.annotations = Shared::new(annotations);
 }
 

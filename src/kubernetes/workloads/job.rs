@@ -13,7 +13,7 @@ use crate::cluster::objects::{Job, OnExitCodes, Pod, PodFailurePolicyRule, Selec
 pub const TRACKING_FINALIZER: &str = "batch.kubernetes.io/job-tracking";
 
 /// Failures of a pod's index before this pod, where they are counted per index.
-const INDEX_FAILURES: &str = "batch.kubernetes.io/job-index-failure-count";
+pub const INDEX_FAILURES: &str = "batch.kubernetes.io/job-index-failure-count";
 
 /// The controller of Kubernetes itself, as `spec.managedBy` names it.
 const JOB_CONTROLLER: &str = "kubernetes.io/job-controller";
@@ -151,11 +151,13 @@ pub fn gives_up_index(job: &Job, pod: &Pod, judgement: Judgement) -> bool {
     let Some(limit) = job.spec.backoff_limit_per_index else {
         return false;
     };
-    let before = || {
-        let text = pod.metadata.annotations.get(INDEX_FAILURES);
-        text.and_then(|text| text.parse::<i64>().ok()).unwrap_or(0)
-    };
-    judgement == Judgement::FailsIndex || judgement == Judgement::Counted && before() >= limit
+    judgement == Judgement::FailsIndex
+        || judgement == Judgement::Counted && index_failures(pod) >= limit
+}
+
+/// How often the index of a pod has failed before it.
+pub fn index_failures(pod: &Pod) -> i64 {
+    pod.metadata.annotations.get(INDEX_FAILURES).and_then(|text| text.parse().ok()).unwrap_or(0)
 }
 
 #[cfg(test)]
