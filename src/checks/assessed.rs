@@ -276,8 +276,9 @@ fn to_capture<'a>(
     kubectl: &Kubectl,
 ) -> Finding {
     // One part may lack several things.
-    let mut what: Vec<String> = absent.iter().map(|entry| entry.what.clone()).collect();
-    what.dedup();
+    let mut seen = BTreeSet::new();
+    let what =
+        Vec::from_iter(absent.iter().map(|it| &it.what).filter(|it| seen.insert(*it)).cloned());
     let mut item = finding(
         Code::NotAssessed,
         Severity::Unknown,
@@ -305,7 +306,6 @@ fn unknown(told: &Told, about: &ObjectRef, kubectl: &Kubectl) -> Finding {
     )
     .shown_by(vec![entry.why.clone()])
     .so("what was not checked could change the verdict");
-    let told_by = gap.told_by.as_slice();
     item.remedy.text = match &entry.missing_right {
         Some(right) => format!(
             "ask for permission to {} {}{}{}, or pass the objects with -f",
@@ -319,11 +319,11 @@ fn unknown(told: &Told, about: &ObjectRef, kubectl: &Kubectl) -> Finding {
                 .unwrap_or_default()
         ),
         None if gap.missing.is_some() => "run the check again when the cluster answers".to_owned(),
-        None if !told_by.is_empty() => "ask the API server with a dry run:".to_owned(),
+        None if gap.dry_run_tells => "ask the API server with a dry run:".to_owned(),
         None => format!("check by hand {}", gap.what),
     };
-    if !told_by.is_empty() {
-        item.remedy.command = Some(kubectl.line(told_by));
+    if gap.dry_run_tells {
+        item.remedy.command = Some(kubectl.dry_run(&about.name));
         return item;
     }
     item.remedy.command = entry.missing_right.as_ref().map(|right| {

@@ -31,8 +31,8 @@ pub struct Gap {
     pub decisive: bool,
     /// What is played both ways because of it.
     pub class: Option<Class>,
-    /// What tells it, as words after `kubectl`; empty where there is no such command.
-    pub told_by: Vec<String>,
+    /// Whether `--dry-run=server` decides it.
+    pub dry_run_tells: bool,
     /// Namespace and name of the pod on which it hangs, which may have decided it a moment later.
     pub pod: Option<(String, String)>,
 }
@@ -46,7 +46,7 @@ impl Gap {
             missing: Some(missing.clone()),
             decisive: false,
             class: None,
-            told_by: Vec::new(),
+            dry_run_tells: false,
             pod: None,
         }
     }
@@ -59,7 +59,7 @@ impl Gap {
             missing: None,
             decisive: false,
             class: None,
-            told_by: Vec::new(),
+            dry_run_tells: false,
             pod: None,
         }
     }

@@ -33,6 +33,21 @@ impl Kubectl {
         )
     }
 
+    /// A command line that has the API server try the preflight that was asked, or else that of a node.
+    pub fn dry_run(&self, node: &str) -> String {
+        const FLAG: &str = "--dry-run=server";
+        let mut words = vec!["kubectl", "gpustack-ha", "drain-preflight"];
+        match self.question.split_first() {
+            Some((command, rest)) if command == words[2] => {
+                words.extend(rest.iter().map(String::as_str))
+            }
+            _ => words.push(node),
+        }
+        words.retain(|word| *word != FLAG);
+        let words = words.into_iter().chain([FLAG]).map(shell_quote);
+        Vec::from_iter(words.chain(self.flags.iter().cloned())).join(" ")
+    }
+
     /// A command line: kubectl, the connection flags, then the words, quoted where needed.
     pub fn line<I: IntoIterator<Item = S>, S: AsRef<str>>(&self, words: I) -> String {
         let mut line = vec!["kubectl".to_owned()];

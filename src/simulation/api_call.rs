@@ -30,8 +30,8 @@ impl ApiCall {
                     return Vec::new();
                 }
                 Obstacle::Unread { what, missing } => Gap::unread(what, &missing).of(class),
-                Obstacle::Undecided { what, why, told_by } => {
-                    Gap { told_by, ..Gap::undecided(what, why).of(class) }
+                Obstacle::Undecided { what, why, dry_run_tells } => {
+                    Gap { dry_run_tells, ..Gap::undecided(what, why).of(class) }
                 }
             });
         }

@@ -6,7 +6,8 @@ run:
   open/agent: {on: [n3], spec: {hostNetwork: true}}
 cases:
   what does not meet it may not come back:
-    {ask: [n1], verdict: unknown, outcome: finishes, exit: 3, findings: [not-assessed], notAssessed: [Pod Security admits new pods of namespace raised]}
+    {ask: [n1], verdict: unknown, outcome: finishes, exit: 3, findings: [not-assessed], notAssessed: [Pod Security admits new pods of namespace raised],
+     document: {/findings/0/remedy/command: kubectl gpustack-ha drain-preflight n1 --ignore-daemonsets --delete-emptydir-data --dry-run=server}}
   what meets it comes back:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica], absent: [not-assessed]}
   so does what no level keeps out:

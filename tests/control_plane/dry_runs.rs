@@ -135,6 +135,18 @@ impl Asked<'_> {
             self.problems.push(format!("a budget is no webhook: {}", told["findings"]));
         }
 
+        // The command that an `unknown` prints ends in an answer.
+        let open = self.document(&["drain-preflight", "n2"]);
+        self.expect("pod security", &open, &[("/verdict", json!("unknown"))]);
+        let command = text(&open, "/findings/0/remedy/command").split(' ').skip(2);
+        let told = self.document(&Vec::from_iter(
+            command.take_while(|word| !word.starts_with("--kubeconfig")),
+        ));
+        self.expect("pod security", &told, &[("/verdict", json!("unsafe"))]);
+        if !told["findings"].to_string().contains("violates PodSecurity") {
+            self.problems.push(format!("no rejection by Pod Security: {}", told["findings"]));
+        }
+
         // The printed rights suffice; without them that is said, and nothing else changes.
         for (user, flag) in [("trier", Some(server)), ("reader", None)] {
             let mut words = vec!["drain-preflight", "--explain-rbac"];

@@ -56,7 +56,7 @@ pub(super) fn obstacles(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) ->
     let unknown = |why: String| Obstacle::Undecided {
         what: format!("the limit ranges of namespace {namespace}"),
         why,
-        told_by: Vec::new(),
+        dry_run_tells: false,
     };
     let mut found: Vec<Obstacle> =
         contradiction(snapshot, namespace).map(unknown).into_iter().collect();

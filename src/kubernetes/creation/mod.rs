@@ -39,8 +39,8 @@ pub enum Obstacle {
         /// What could not be told.
         what: String,
         why: String,
-        /// What tells it, as words after `kubectl`; empty where there is no such command.
-        told_by: Vec<String>,
+        /// Whether `--dry-run=server` decides it.
+        dry_run_tells: bool,
     },
 }
 

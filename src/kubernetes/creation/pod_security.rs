@@ -54,11 +54,7 @@ pub(super) fn obstacle(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> 
             "the namespace enforces {level}, against which its template has {violation}, unless \
                 it is exempt"
         ),
-        told_by: ["label", "--dry-run=server", "--overwrite", "namespace", namespace]
-            .into_iter()
-            .map(str::to_owned)
-            .chain([format!("{ENFORCE}={level}")])
-            .collect(),
+        dry_run_tells: true,
     })
 }
 

@@ -68,7 +68,7 @@ pub fn may_deny(snapshot: &Snapshot, request: &Request<'_>, requested: &str) -> 
             found.push(Obstacle::Undecided {
                 what: what(&format!("the validating admission policy {name}")),
                 why: "its CEL expressions are not evaluated (try --dry-run=server)".to_owned(),
-                told_by: Vec::new(),
+                dry_run_tells: false,
             });
         }
     }
@@ -107,7 +107,7 @@ fn mutating(
         .map(|policy| Obstacle::Undecided {
             what: what(&format!("the mutating admission policy {}", policy.metadata.name)),
             why: "its CEL expressions are not evaluated (try --dry-run=server)".to_owned(),
-            told_by: Vec::new(),
+            dry_run_tells: false,
         })
         .collect()
 }

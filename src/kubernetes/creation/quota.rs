@@ -297,7 +297,7 @@ pub fn unknown(namespace: &str, quota: &str, why: impl Into<String>) -> Obstacle
     Obstacle::Undecided {
         what: format!("whether quota {quota} of namespace {namespace} rejects replacements"),
         why: why.into(),
-        told_by: Vec::new(),
+        dry_run_tells: false,
     }
 }
 

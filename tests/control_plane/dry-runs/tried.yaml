@@ -8,8 +8,10 @@ place:
   Deployment/kept/db: [n3]
   Deployment/full/solo: [n3]
   Deployment/hooks/guard: [n2]
+  Deployment/raised/agent: [n2]
 steps:
   - apply:
+      - {apiVersion: v1, kind: Namespace, metadata: {name: raised, labels: {pod-security.kubernetes.io/enforce: restricted}}}
       - apiVersion: admissionregistration.k8s.io/v1
         kind: MutatingAdmissionPolicy
         metadata: {name: pools}
@@ -106,3 +108,13 @@ webhooks:
     namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: held}}
     clientConfig: {service: {name: guard, namespace: hooks, path: /deny/500}}
     rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods/eviction]}]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: agent, namespace: raised}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: agent}}
+  template:
+    metadata: {labels: {app: agent}}
+    spec: {containers: [{name: main, image: example}]}
