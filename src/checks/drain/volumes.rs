@@ -9,14 +9,15 @@ use crate::cluster::snapshot::Snapshot;
 use crate::findings::codes::Code;
 use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
 use crate::kubernetes::scheduling::{self, Occupant};
-use crate::simulation::ids::CandidateId;
+use crate::kubernetes::workloads::stateful_set;
+use crate::simulation::ids::{CandidateId, WorkloadId};
 use crate::simulation::model::{Candidate, Workload};
 use crate::simulation::state::Progress;
 use crate::simulation::trace::Outcomes;
 
 use super::{Check, Context};
 
-pub(super) const CHECKS: &[Check] = &[detaching, left_behind];
+pub(super) const CHECKS: &[Check] = &[detaching, left_behind, directories];
 
 /// Labels that tell where a volume is.
 const ZONES: [&str; 2] = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
@@ -257,6 +258,39 @@ fn left_behind(context: &Context<'_>) -> Vec<Finding> {
             );
             found.entry((namespace, name)).or_insert(item);
         }
+    }
+    found.into_values().collect()
+}
+
+/// The same of StatefulSets that name a directory of the node themselves: one finding for each.
+fn directories(context: &Context<'_>) -> Vec<Finding> {
+    let model = &context.trace.model;
+    let mut found: BTreeMap<WorkloadId, Finding> = BTreeMap::new();
+    for (index, candidate) in model.candidates.with_ids() {
+        let pod = candidate.pod;
+        let Some((path, workload)) = stateful_set::data_directory(pod).zip(candidate.workload)
+        else {
+            continue;
+        };
+        if moves(context, index) == Outcomes::Never {
+            continue;
+        }
+        let (key, node) = (&model.workloads[workload].key, model.node_of(candidate));
+        let item = finding(
+            Code::LocalData,
+            Severity::AtRisk,
+            Certainty::Possible,
+            object(&key.kind, &key.namespace, &key.name),
+            format!("the replacement of {} may start without its data in {path} of {node}", pod.metadata.name),
+        )
+        .on(node)
+        .fact(format!("{path} is a hostPath, and the pod has no claim"))
+        .so("it uses the directory of its new node, which is usually empty")
+        .fix(Remedy::new(
+            "drain if all nodes share that directory, or if its data is replicated. Otherwise move the data \
+                to a volume first",
+        ));
+        found.entry(workload).or_insert(item);
     }
     found.into_values().collect()
 }

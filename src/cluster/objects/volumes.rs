@@ -28,13 +28,20 @@ slim! {
         cinder: Option<DiskById>,
         portworx_volume: Option<DiskById>,
         /// A directory of the node.
-        host_path: Option<Present>,
+        host_path: Option<Box<HostPath>>,
         nfs: Option<Present>,
         rbd: Option<RadosBlockDevice>,
         /// iSCSI.
         iscsi: Option<IscsiDisk>,
         /// An inline CSI volume.
         csi: Option<CsiSource>,
+    }
+
+    /// A file or directory of the node.
+    struct HostPath {
+        path: String,
+        /// Such as `Directory` or `Socket`; empty for any.
+        kind as "type": String,
     }
 
     /// Scratch space.

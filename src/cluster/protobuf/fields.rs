@@ -319,7 +319,10 @@ messages! {
         29 "ephemeral": Object(&EPHEMERAL),
     }
     /// A directory of the node.
-    HOST_PATH = HostPathVolumeSource {}
+    HOST_PATH = HostPathVolumeSource {
+        1 "path": Text,
+        2 "type": Text,
+    }
     /// Scratch space.
     EMPTY_DIR = EmptyDirVolumeSource {
         1 "medium": Text,
