@@ -1,6 +1,6 @@
 //! The immutable model that every rule reads, and what was *not* read.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::hash::BuildHasher;
 use std::ops::Range;
@@ -525,6 +525,8 @@ pub struct Snapshot {
     pub objects: Listings,
     /// What is supposed of kinds that were not read.
     pub assumed: Vec<Assumed>,
+    /// Namespace and name of the Jobs that were not read, and that only their pods tell of.
+    pub assumed_jobs: BTreeSet<(String, String)>,
     /// What the API server answered when it was asked to try the drain.
     pub answers: Arc<Answers>,
 }

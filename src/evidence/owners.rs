@@ -2,15 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use jiff::Timestamp;
+
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{
     DaemonSet, DaemonSetSpec, DaemonSetStatus, Deployment, DeploymentSpec, Job, JobSpec,
     LabelSelector, Meta, ObjectMeta, OwnerReference, Pod, PodTemplate, ReplicaSet, ReplicaSetSpec,
-    StatefulSet, StatefulSetOrdinals, StatefulSetSpec, StringMap, TemplateMeta,
+    StatefulSet, StatefulSetOrdinals, StatefulSetSpec, StatefulSetStatus, StringMap, TemplateMeta,
     VolumeClaimTemplate, WorkloadStatus,
 };
 use crate::cluster::pods::Pods;
-use crate::cluster::snapshot::{Scope, Snapshot};
+use crate::cluster::snapshot::{Assumed, Scope, Snapshot};
 use crate::kubernetes::workloads::{self, stateful_set};
 
 /// The label by which a Deployment tells the pods of its ReplicaSets.
@@ -55,12 +57,21 @@ pub(super) fn from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
         .into_iter()
         .filter(|deployment| !known(&deployment.metadata.namespace))
         .collect();
+    for set in made.stateful_sets.iter().filter(|set| stateful_set::rolls(set)) {
+        snapshot.assumed.push(Assumed {
+            what: format!("StatefulSet {} gives new pods its newer revision", set.metadata.name),
+            why: format!("not read: {}", Kind::StatefulSet.resource()),
+            given: false,
+        });
+    }
     made.replica_sets.into_iter().for_each(|set| snapshot.objects.replica_sets.insert(set));
     made.controllers
         .into_iter()
         .for_each(|set| snapshot.objects.replication_controllers.insert(set));
     made.stateful_sets.into_iter().for_each(|set| snapshot.objects.stateful_sets.insert(set));
     made.daemon_sets.into_iter().for_each(|set| snapshot.objects.daemon_sets.insert(set));
+    let jobs = made.jobs.iter().map(|job| &job.metadata);
+    snapshot.assumed_jobs.extend(jobs.map(|job| (job.namespace.to_string(), job.name.clone())));
     made.jobs.into_iter().for_each(|job| snapshot.objects.jobs.insert(job));
     deployments.into_iter().for_each(|deployment| snapshot.objects.deployments.insert(deployment));
     snapshot.objects.settle();
@@ -77,8 +88,13 @@ struct Made {
 
 impl Made {
     fn add(&mut self, snapshot: &Snapshot, kind: Kind, name: &str, pods: &[&Pod]) {
-        let first = pods[0];
-        let count = i64::try_from(pods.len()).unwrap_or(i64::MAX);
+        // A Terminating pod is replaced already, or no longer wanted.
+        let active = Vec::from_iter(pods.iter().filter(|pod| !pod.metadata.terminating()));
+        let first = match kind {
+            Kind::StatefulSet => of_newest_revision(pods),
+            _ => active.first().map_or(pods[0], |pod| **pod),
+        };
+        let count = i64::try_from(active.len()).unwrap_or(i64::MAX);
         let template = template(first);
         match kind {
             Kind::ReplicaSet | Kind::ReplicationController => {
@@ -91,7 +107,7 @@ impl Made {
                     _ => self.controllers.push(set),
                 }
             }
-            Kind::StatefulSet => self.stateful_sets.push(stateful(name, pods, template)),
+            Kind::StatefulSet => self.stateful_sets.push(stateful(name, pods, first, template)),
             Kind::DaemonSet => self.daemon_sets.push(DaemonSet {
                 metadata: meta(first, name, None),
                 spec: DaemonSetSpec { template, ..DaemonSetSpec::default() },
@@ -102,7 +118,7 @@ impl Made {
             }),
             Kind::Job => self.jobs.push(Job {
                 metadata: meta(first, name, None),
-                spec: JobSpec { parallelism: Some(count), template, ..JobSpec::default() },
+                spec: JobSpec { parallelism: Some(count.max(1)), template, ..JobSpec::default() },
                 ..Job::default()
             }),
             _ => {}
@@ -169,10 +185,33 @@ fn deployment_of(snapshot: &Snapshot, pod: &Pod, set: &str) -> Option<String> {
     Some(name.to_owned())
 }
 
-fn stateful(name: &str, pods: &[&Pod], mut template: PodTemplate) -> StatefulSet {
+/// A pod of the revision that a StatefulSet rolls out: the one that began to run last. Where times
+/// do not tell, a rollout begins with the highest ordinal.
+fn of_newest_revision<'a>(pods: &[&'a Pod]) -> &'a Pod {
+    let mut revisions: BTreeMap<Option<&str>, Vec<&Pod>> = BTreeMap::new();
+    for pod in pods {
+        revisions.entry(stateful_set::revision(pod)).or_default().push(pod);
+    }
+    let newest = revisions.into_values().max_by_key(|pods| {
+        let starts = pods.iter().map(|pod| pod.status.start_time.get().unwrap_or(Timestamp::MAX));
+        (starts.min(), pods.iter().map(|pod| stateful_set::ordinal(&pod.metadata.name)).max())
+    });
+    newest.map_or(pods[0], |pods| pods[0])
+}
+
+/// The StatefulSet of these pods; `first` has its template.
+fn stateful(name: &str, pods: &[&Pod], first: &Pod, mut template: PodTemplate) -> StatefulSet {
     let ordinals = || pods.iter().filter_map(|pod| stateful_set::ordinal(&pod.metadata.name));
     let start = ordinals().min().unwrap_or(0);
-    let first = pods[0];
+    let update = stateful_set::revision(first);
+    let older =
+        pods.iter().filter_map(|pod| stateful_set::revision(pod)).find(|it| Some(*it) != update);
+    let status = older.zip(update).map(|(older, update)| StatefulSetStatus {
+        current_revision: older.to_owned(),
+        update_revision: update.to_owned(),
+        // As with a partition of 0, which is the default.
+        current_replicas: 0,
+    });
     // A claim of its own is called after the volume and the pod.
     let own = |volume: &str, claim: &str| {
         claim.strip_prefix(volume).and_then(|rest| rest.strip_prefix('-'))
@@ -203,7 +242,7 @@ fn stateful(name: &str, pods: &[&Pod], mut template: PodTemplate) -> StatefulSet
             ordinals: StatefulSetOrdinals { start },
             ..StatefulSetSpec::default()
         },
-        ..StatefulSet::default()
+        status: status.unwrap_or_default(),
     }
 }
 

@@ -54,8 +54,17 @@ fn interrupted(
         .unwrap_or((Severity::Info, Certainty::Certain));
     let names = listed(&model.names_of(pods));
     let ignored = likely == Judgement::Ignored;
-    let (message, consequence) = told(job, &names, fails, controller.why_none.as_ref(), ignored);
+    let (mut message, consequence) =
+        told(job, &names, fails, controller.why_none.as_ref(), ignored);
     let meta = &job.metadata;
+    let mut evidence = evidence(job);
+    if context.snapshot.assumed_jobs.contains(&(meta.namespace.to_string(), meta.name.clone())) {
+        message = format!(
+            "Job {} loses {names}. It starts over, or fails if it has no retry left",
+            meta.name
+        );
+        "its backoffLimit was not read".clone_into(&mut evidence);
+    }
     Some(
         finding(
             Code::JobInterrupted,
@@ -65,7 +74,7 @@ fn interrupted(
             message,
         )
         .on(model.node_of(&model.candidates[pods[0]]))
-        .shown_by(vec![evidence(job)])
+        .fact(evidence)
         .so(consequence)
         .fix(Remedy::new("wait for the Job to finish, then drain").command(
             context.kubectl.line([

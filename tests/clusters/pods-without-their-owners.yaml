@@ -1,0 +1,66 @@
+# What pods tell of controllers that were not captured.
+nodes: [n1, n2, n3, n4, n5]
+namespaces: [app]
+cases:
+  a Terminating pod is no replica:
+    ask: [n1]
+    without: [ReplicaSet, Deployment, StatefulSet, Job]
+    verdict: at-risk
+    outcome: finishes
+    exit: 1
+    document: {/ways/0/after/1: kubectl scale deployment/web -n app --replicas=1}
+  a pod of a StatefulSet comes back with the revision that is not Ready:
+    {ask: [n2], without: [ReplicaSet, Deployment, StatefulSet, Job], verdict: unsafe, outcome: finishes, exit: 1, findings: [replica-never-ready]}
+  the newer revision is the one that started later, whatever its ordinal:
+    {ask: [n3], without: [ReplicaSet, Deployment, StatefulSet, Job], verdict: unsafe, outcome: finishes, exit: 1, findings: [replica-never-ready]}
+  it is not known whether a Job has a retry left:
+    ask: [n4]
+    without: [ReplicaSet, Deployment, StatefulSet, Job]
+    verdict: safe
+    outcome: finishes
+    exit: 0
+    document:
+      /findings/0/message: Job migrate loses migrate-x. It starts over, or fails if it has no retry left
+      /findings/0/evidence: [its backoffLimit was not read]
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: web-a1-new, namespace: app, labels: {app: web, pod-template-hash: a1}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-a1, uid: "", controller: true}]}
+spec: {nodeName: n1, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: web-a1-old, namespace: app, labels: {app: web, pod-template-hash: a1}, deletionTimestamp: "2026-01-01T00:00:00Z", ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-a1, uid: "", controller: true}]}
+spec: {nodeName: n5, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: "False"}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: db-0, namespace: app, labels: {app: db, controller-revision-hash: db-a}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: "", controller: true}]}
+spec: {nodeName: n2, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: db-1, namespace: app, labels: {app: db, controller-revision-hash: db-b}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: "", controller: true}]}
+spec: {nodeName: n5, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: "False"}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: log-0, namespace: app, labels: {app: log, controller-revision-hash: log-b}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: log, uid: "", controller: true}]}
+spec: {nodeName: n5, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: "False"}], startTime: "2026-02-01T00:00:00Z"}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: log-1, namespace: app, labels: {app: log, controller-revision-hash: log-a}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: log, uid: "", controller: true}]}
+spec: {nodeName: n3, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: "True"}], startTime: "2026-01-01T00:00:00Z"}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: migrate-x, namespace: app, labels: {app: migrate}, ownerReferences: [{apiVersion: batch/v1, kind: Job, name: migrate, uid: "", controller: true}]}
+spec: {nodeName: n4, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
