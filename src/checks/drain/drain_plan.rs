@@ -221,7 +221,13 @@ impl Planner<'_> {
             asks_members: self.may_spare_a_member
                 && nodes.iter().any(|node| control_plane::may_belong(self.now.snapshot(), node)),
             commands: vec![document.drain_command.clone(), uncordon],
-            waits: in_turn::waits(kubectl, document.evictions.iter(), &document.losses, &self.now),
+            waits: in_turn::waits(
+                kubectl,
+                &nodes,
+                document.evictions.iter(),
+                &document.losses,
+                &self.now,
+            ),
             nodes,
         }
     }

@@ -3,10 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::count;
+use crate::cluster::objects::{Deployment, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::kubectl::Kubectl;
 use crate::gpustack::models;
-use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::workloads::{WorkloadKey, stateful_set};
 use crate::operators::{self, Recreation};
 use crate::report::document::{Action, EvictionRow, WorkloadLoss};
 use crate::simulation::before::Before;
@@ -29,7 +30,7 @@ pub fn command(
     for (index, node) in nodes.iter().enumerate() {
         if let Some(before) = index.checked_sub(1) {
             let gone = evictions.iter().filter(|row| row.node == nodes[before]);
-            commands.extend(waits(kubectl, gone, losses, cluster));
+            commands.extend(waits(kubectl, &nodes[..index], gone, losses, cluster));
         }
         let drain = ["drain", node.as_str()].into_iter().chain(flags.iter().map(String::as_str));
         commands.push(kubectl.line(drain));
@@ -47,9 +48,10 @@ struct Moved {
     pods: BTreeSet<String>,
 }
 
-/// Commands that wait until what is evicted is Ready again.
+/// Commands that wait until what is evicted is Ready again, once these nodes of the cluster are drained.
 pub fn waits<'r>(
     kubectl: &Kubectl,
+    drained: &[String],
     evictions: impl Iterator<Item = &'r EvictionRow>,
     losses: &[WorkloadLoss],
     cluster: &Before<'_>,
@@ -73,17 +75,18 @@ pub fn waits<'r>(
         let (mut workloads, pods) = (Vec::new(), Vec::from_iter(moved.pods));
         for workload in moved.workloads {
             const READY: &str = "--for=jsonpath={.status.readyReplicas}";
-            let until = match (left_of(losses, &workload), ready_of_some(cluster, &workload)) {
-                (Some(0), _) | (None, Some(0)) => continue,
-                // How many of them come back may depend on where they land: the field is there
-                // while one is Ready.
-                (Some(_), _) => READY.to_owned(),
-                (None, Some(ready)) => format!("{READY}={ready}"),
-                (None, None) => {
-                    workloads.push(workload.reference());
-                    continue;
-                }
-            };
+            let until =
+                match (left_of(losses, &workload), ready_of_some(cluster, drained, &workload)) {
+                    (Some(0), _) | (None, Some(0)) => continue,
+                    // How many of them come back may depend on where they land: the field is there
+                    // while one is Ready.
+                    (Some(_), _) => READY.to_owned(),
+                    (None, Some(ready)) => format!("{READY}={ready}"),
+                    (None, None) => {
+                        workloads.push(workload.reference());
+                        continue;
+                    }
+                };
             commands.push(wait(["wait", &until], &[workload.reference()]));
         }
         if !workloads.is_empty() {
@@ -154,19 +157,43 @@ fn left_of(losses: &[WorkloadLoss], workload: &WorkloadKey) -> Option<i64> {
     (loss.after_uncordon.most < loss.before).then_some(loss.after_uncordon.most)
 }
 
-/// How many replicas were Ready of a Deployment that was not whole: it may never be.
-fn ready_of_some(cluster: &Before<'_>, workload: &WorkloadKey) -> Option<i64> {
-    let deployment = cluster.snapshot().deployments.find(&workload.namespace, &workload.name);
-    let deployment = deployment.filter(|_| workload.kind == "Deployment")?;
-    let (status, desired) = (&deployment.status, deployment.spec.replicas.unwrap_or(1));
-    let made = cluster.of_workload(workload);
+/// How many replicas will be Ready of a workload whose rollout kubectl may never see finish: some pod
+/// is not Ready, or the rollout is paused.
+fn ready_of_some(cluster: &Before<'_>, drained: &[String], workload: &WorkloadKey) -> Option<i64> {
+    let (snapshot, WorkloadKey { kind, namespace, name }) = (cluster.snapshot(), workload);
     // The status is of the time of reading, and steps before may have made others Ready.
-    let pods = Vec::from_iter(made.iter().flat_map(|made| &made.pods));
-    let ready = match pods.is_empty() {
-        true => status.ready_replicas,
-        false => count(pods.iter().filter(|pod| pod.ready).count()),
-    };
-    (status.replicas > 0 && ready < desired).then_some(ready)
+    let made = cluster.of_workload(workload);
+    let pods =
+        Vec::from_iter(made.iter().flat_map(|made| &made.pods).map(|it| cluster.pod(it.index)));
+    let unready =
+        Vec::from_iter(pods.iter().filter(|pod| !pod.ready() && !recovers(pod, drained, &pods)));
+    let ready = count(pods.len() - unready.len());
+    if kind == "StatefulSet" {
+        let desired = stateful_set::wanted(snapshot.stateful_sets.find(namespace, name)?);
+        let broken = unready.iter().any(|pod| !pod.starting());
+        return (broken && ready < desired).then_some(ready);
+    }
+    let Deployment { spec, status, .. } = snapshot.deployments.find(namespace, name)?;
+    let desired = spec.replicas.unwrap_or(1);
+    let ready = if pods.is_empty() { status.ready_replicas } else { ready };
+    let rolls = made.iter().filter(|made| !made.pods.is_empty()).count() > 1;
+    if rolls && spec.paused {
+        return Some(ready);
+    }
+    let stalls = rolls && !unready.is_empty();
+    (stalls || status.replicas > 0 && ready < desired).then_some(ready.min(desired))
+}
+
+/// Whether a pod is evicted, and another one of its template is Ready. The next drain is predicted
+/// with a Ready replacement then, and so has to wait for that.
+fn recovers(pod: &Pod, drained: &[String], siblings: &[&Pod]) -> bool {
+    pod.node().is_some_and(|node| drained.iter().any(|name| name == node))
+        && siblings.iter().any(|other| other.ready() && same_template(pod, other))
+}
+
+fn same_template(one: &Pod, other: &Pod) -> bool {
+    one.metadata.controller() == other.metadata.controller()
+        && stateful_set::revision(one) == stateful_set::revision(other)
 }
 
 #[cfg(test)]
@@ -247,7 +274,7 @@ mod tests {
         let losses = [loss("whole", 2), loss("half", 1), loss("none", 0)];
         let cluster = snapshot("{apiVersion: v1, kind: Node, metadata: {name: a}}");
         assert_eq!(
-            waits(&Kubectl::default(), rows.iter(), &losses, &Before::new(&cluster)),
+            waits(&Kubectl::default(), &[], rows.iter(), &losses, &Before::new(&cluster)),
             [
                 "kubectl wait '--for=jsonpath={.status.readyReplicas}' statefulset/half -n app \
                     --timeout=30m",
