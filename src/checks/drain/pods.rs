@@ -291,31 +291,32 @@ fn late(context: &Context<'_>) -> Vec<Finding> {
         };
         let seconds = grace(slowest).as_secs();
         let node = trace.model.node_name(turn);
-        let item = finding(
-            Code::StuckTerminating,
-            severity,
-            certainty,
-            object("Node", "", node),
-            format!(
-                "pods may take up to {seconds} s to stop, and --timeout ends the drain \
-                    after {} s",
-                timeout.as_secs_f64()
+        let slow = format!("pods may take up to {seconds} s to stop");
+        let (message, remedy) = match context.by.is_kubectl() {
+            true => (
+                format!("{slow}, and --timeout ends the drain after {} s", timeout.as_secs_f64()),
+                format!(
+                    "give --timeout more than {seconds} s, and 5 s more for each further round"
+                ),
             ),
-        )
-        .on(node)
-        .shown_by(vec![format!(
-            "{} has a grace period of {seconds} s",
-            pod_name(&trace.model.candidates[slowest])
-        )])
-        .so(format!(
-            "{} fails, though its pods are evicted. {}",
-            context.by.title,
-            context.by.left(node)
-        ))
-        .fix(Remedy::new(format!(
-            "give --timeout more than {seconds} s, and 5 s more for each further \
-                round"
-        )));
+            // Its time limit is named before the finding, and is no flag of the user's.
+            false => {
+                (slow, format!("drain {node} with kubectl first, or shorten that grace period"))
+            }
+        };
+        let item =
+            finding(Code::StuckTerminating, severity, certainty, object("Node", "", node), message)
+                .on(node)
+                .shown_by(vec![format!(
+                    "{} has a grace period of {seconds} s",
+                    pod_name(&trace.model.candidates[slowest])
+                )])
+                .so(format!(
+                    "{} fails, though its pods are evicted. {}",
+                    context.by.title,
+                    context.by.left(node)
+                ))
+                .fix(Remedy::new(remedy));
         found.push(item);
     }
     found
