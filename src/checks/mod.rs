@@ -12,7 +12,7 @@ pub mod placement;
 pub mod standing;
 pub mod verify;
 
-use crate::cluster::objects::{HorizontalPodAutoscaler, StringMap};
+use crate::cluster::objects::{HorizontalPodAutoscaler, OwnerReference, StringMap};
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::codes::Code;
 use crate::findings::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
@@ -103,19 +103,27 @@ pub fn autoscaler<'a>(
 /// Has an autoscaler run so many replicas at least.
 pub fn at_least(kubectl: &Kubectl, scaler: &HorizontalPodAutoscaler, replicas: i64) -> Remedy {
     let (meta, most) = (&scaler.metadata, scaler.spec.max_replicas.max(replicas));
-    let change = format!(r#"{{"spec":{{"minReplicas":{replicas},"maxReplicas":{most}}}}}"#);
-    Remedy::new(format!("let {} run {replicas} replicas at least:", meta.name)).command(
-        kubectl.line([
-            "patch",
-            "hpa",
-            &meta.name,
-            "-n",
-            &meta.namespace,
-            "--type=merge",
-            "-p",
-            &change,
-        ]),
-    )
+    // An owner writes its autoscaler back (kedacore/keda: `controllers/keda/hpa.go`, updateHPAIfNeeded).
+    let (kind, name, [min, max]) = match meta.controller() {
+        None => ("hpa", &meta.name, ["minReplicas", "maxReplicas"]),
+        Some(owner) if owner.kind == "ScaledObject" => {
+            ("scaledobject", &owner.name, ["minReplicaCount", "maxReplicaCount"])
+        }
+        Some(OwnerReference { kind, name, .. }) => {
+            return Remedy::new(format!("let {kind} {name} run {replicas} replicas at least"));
+        }
+    };
+    let change = format!(r#"{{"spec":{{"{min}":{replicas},"{max}":{most}}}}}"#);
+    Remedy::new(format!("let {name} run {replicas} replicas at least:")).command(kubectl.line([
+        "patch",
+        kind,
+        name,
+        "-n",
+        &meta.namespace,
+        "--type=merge",
+        "-p",
+        &change,
+    ]))
 }
 
 /// A count as the numbers in the API are.

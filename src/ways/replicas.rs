@@ -1,5 +1,6 @@
 //! More replicas of a workload: whether it can run them, and the pods that its controller makes.
 
+use crate::checks;
 use crate::cluster::answers::Replacement;
 use crate::cluster::objects::{Pod, PodStatus, PodTemplate, RELEASE, StatefulSet};
 use crate::cluster::snapshot::Snapshot;
@@ -49,6 +50,12 @@ pub fn scale(
         .ok_or_else(|| "its number of replicas cannot be changed".to_owned())?;
     let made = before.of_workload(key);
     let newest = made.iter().max_by_key(|made| made.pods.len()).ok_or("it has no pod")?;
+    // Its ReplicaSets would share the replicas out (`pkg/controller/deployment/sync.go`, scale).
+    if made.iter().filter(|made| !made.pods.is_empty()).count() > 1 {
+        return Err(
+            "its rollout has not finished, so another replica may get either template".into()
+        );
+    }
     let member = newest.pods.iter().find(|member| member.ready).or(newest.pods.first());
     let model = before.pod(member.ok_or("it has no pod")?.index);
     let stateful_set = snapshot.stateful_sets.find(&key.namespace, &key.name);
@@ -62,6 +69,9 @@ pub fn scale(
         return Err("it creates pods in order, and one of them is not Ready".to_owned());
     }
     set_by_another(snapshot, key, stateful_set.as_ref())?;
+    if let Some(owner) = checks::autoscaler(snapshot, key).and_then(|it| it.metadata.controller()) {
+        return Err(format!("{} {} sets the limits of its autoscaler", owner.kind, owner.name));
+    }
     if workloads::owner(snapshot, model).terminating() {
         return Err("it is being deleted".to_owned());
     }
@@ -88,7 +98,8 @@ pub fn scale(
 /// Another replica does not stand in for one that keeps data of its own, and pods that share a disk
 /// may not run on two nodes.
 fn data_of_its_own(model: &Pod, stateful_set: Option<&StatefulSet>) -> Result<(), String> {
-    let on_its_disk = model.spec.volumes.iter().any(|volume| volume.empty_dir.is_some());
+    let on_its_disk = model.spec.volumes.iter().any(|volume| volume.empty_dir.is_some())
+        || stateful_set::data_directory(model).is_some();
     let claims_own = |set: &StatefulSet| !set.spec.volume_claim_templates.is_empty();
     if stateful_set.is_some_and(|set| claims_own(set) || on_its_disk) {
         return Err("each replica has data of its own, so another one cannot replace it".into());

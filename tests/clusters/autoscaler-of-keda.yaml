@@ -1,0 +1,18 @@
+# KEDA writes the autoscaler of a ScaledObject back.
+nodes: [n1, n2]
+run:
+  app/web: {on: [n1]}
+cases:
+  the ScaledObject is changed, not the autoscaler:
+    ask: [n1]
+    verdict: at-risk
+    outcome: finishes
+    exit: 1
+    document:
+      /ways: []
+      /findings/0/remedy/command: kubectl patch scaledobject web -n app --type=merge -p '{"spec":{"minReplicaCount":2,"maxReplicaCount":5}}'
+---
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: {name: keda-hpa-web, namespace: app, ownerReferences: [{apiVersion: keda.sh/v1alpha1, kind: ScaledObject, name: web, uid: s, controller: true}]}
+spec: {minReplicas: 1, maxReplicas: 5, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}
