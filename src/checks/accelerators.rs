@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::{APPLIED, HorizontalPodAutoscaler, Node, Pod};
+use crate::cluster::objects::{APPLIED, HorizontalPodAutoscaler, Node, Pod, SETS_REPLICAS};
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::codes::Code;
 use crate::findings::drained_by::DrainedBy;
@@ -355,7 +355,8 @@ fn autoscaler(
             patch(&corrections.metrics, &[]),
         );
     }
-    if let Some(version) = meta.annotations.text(APPLIED).or(meta.managed_fields.removed()) {
+    let applied = meta.annotations.text(APPLIED).filter(|part| *part != SETS_REPLICAS);
+    if let Some(version) = applied.or(meta.managed_fields.removed()) {
         let all = [corrections.metrics.as_slice(), &corrections.replicas].concat();
         add(
             Code::HpaVersionRemoved,

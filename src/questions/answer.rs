@@ -6,7 +6,7 @@ use crate::checks::assessed::Request;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::files::{self, InputError};
 use crate::cluster::kinds::Kind;
-use crate::cluster::snapshot::{NotRead, Reason, Snapshot};
+use crate::cluster::snapshot::{Assumed, NotRead, Reason, Snapshot};
 use crate::evidence;
 use crate::findings::accepted::Accepted;
 use crate::findings::finding::Verdict;
@@ -226,13 +226,59 @@ pub fn assess<Q: Question>(
     if Q::FORETELLS || !snapshot.refused() {
         evidence::assume(&mut snapshot);
     }
-    snapshot = what_if::changed(snapshot, with).map_err(|why| Failure::usage(why, None))?;
+    let mut judge = |snapshot: &Snapshot| judge(question, snapshot, connection, request, chosen);
+    let (document, verdict) = match with.is_empty() {
+        true => judge(&snapshot)?,
+        false => with_changes(&snapshot, with, if Q::FORETELLS { DRAWS } else { 1 }, judge)?,
+    };
+    proven(contradiction, verdict)?;
+    Ok((document, verdict))
+}
+
+/// In so many placements of its pods a changed cluster has to be safe.
+const DRAWS: usize = 8;
+
+/// The answer for the changed cluster. It is safe only if no placement that chance may bring is worse.
+fn with_changes<D>(
+    snapshot: &Snapshot,
+    with: &[String],
+    draws: usize,
+    mut judge: impl FnMut(&Snapshot) -> Result<(D, Verdict), Failure>,
+) -> Result<(D, Verdict), Failure> {
+    let changed = |draw| what_if::changed(snapshot.clone(), with, draw);
+    let cluster = changed(0).map_err(|why| Failure::usage(why, None))?;
+    let first = judge(&cluster)?;
+    if first.1 != Verdict::Safe {
+        return Ok(first);
+    }
+    for mut other in (1..draws).filter_map(|draw| changed(draw).ok()) {
+        if other.pods.seen().iter().eq(cluster.pods.seen().iter()) {
+            continue;
+        }
+        let what = "the worst placement of pods that this may lead to".to_owned();
+        other.assumed.push(Assumed { what, why: "follows from --with".to_owned(), given: true });
+        let answer = judge(&other)?;
+        if answer.1 != Verdict::Safe {
+            return Ok(answer);
+        }
+    }
+    Ok(first)
+}
+
+/// Finds the install that is meant, and answers.
+fn judge<Q: Question>(
+    question: &Q,
+    snapshot: &Snapshot,
+    connection: &ConnectionFlags,
+    request: &Request,
+    chosen: &mut Chosen,
+) -> Result<(Q::Document, Verdict), Failure> {
     let (release, namespace) = match chosen {
         Some((release, namespace)) => (Some(release.as_str()), Some(namespace.clone())),
-        None => (question.given().release, question.namespace(&snapshot, connection)),
+        None => (question.given().release, question.namespace(snapshot, connection)),
     };
     let mut found = match Q::ABOUT_INSTALL {
-        true => install::find(&snapshot, release, namespace.as_deref()),
+        true => install::find(snapshot, release, namespace.as_deref()),
         false => Found::None,
     };
     if let Found::Several(installs) = found {
@@ -242,7 +288,7 @@ pub fn assess<Q: Question>(
     } else if question.needs_install() {
         match &found {
             Found::None
-                if release.is_none() && namespace.is_none() && serving::is_there(&snapshot) =>
+                if release.is_none() && namespace.is_none() && serving::is_there(snapshot) =>
             {
                 return Err(workers_alone());
             }
@@ -251,9 +297,7 @@ pub fn assess<Q: Question>(
             Found::One(_) | Found::Several(_) => {}
         }
     }
-    let (document, verdict) = question.assess(&snapshot, &found, request)?;
-    proven(contradiction, verdict)?;
-    Ok((document, verdict))
+    question.assess(snapshot, &found, request)
 }
 
 /// Files that are not the whole cluster, as they claim, answer only what more of them cannot

@@ -137,7 +137,7 @@ impl Tried {
         extended(&mut after, std::mem::take(&mut self.after));
         self.after = after;
         self.cluster =
-            what_if::changed(self.cluster.clone(), &before).map_err(|why| vec![why.into()])?;
+            what_if::changed(self.cluster.clone(), &before, 0).map_err(|why| vec![why.into()])?;
         Ok(())
     }
 }

@@ -36,7 +36,7 @@ pub fn tried(
         remedy.command.clone().filter(|command| what_if::may_help(snapshot, command))
     };
     let after = |cluster: &Snapshot, commands: &[String]| {
-        let changed = what_if::changed(cluster.clone(), commands).ok()?;
+        let changed = what_if::changed(cluster.clone(), commands, 0).ok()?;
         // Not every view has a finding for a replica that fits nowhere.
         if pending(&changed) > pending(cluster) {
             return None;

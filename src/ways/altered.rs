@@ -64,7 +64,7 @@ impl Clusters<'_> {
             self.cordon(&mut snapshot, uncordoned, false);
             // What was Pending takes the room before anything else does.
             let before = Before::new(arena.alloc(snapshot));
-            let before = at_rest(strangers_placed(before, arena), arena, draw);
+            let before = at_rest(strangers_placed(before, arena, 0), arena, draw);
             snapshot = before.snapshot().clone();
         }
         for change in changes {
@@ -190,12 +190,16 @@ fn preempting(snapshot: &Snapshot, new: Vec<(Change, Name)>) -> Refused {
 }
 
 /// Gives nodes to Pending pods whose workload has no pod with a node, which the simulation would
-/// need as a model.
-pub fn strangers_placed<'a>(mut before: Before<'a>, arena: &'a Arena<Snapshot>) -> Before<'a> {
+/// need as a model. Each `draw` takes another node.
+pub fn strangers_placed<'a>(
+    mut before: Before<'a>,
+    arena: &'a Arena<Snapshot>,
+    draw: usize,
+) -> Before<'a> {
     for _ in 0..STRANGERS {
         let snapshot = before.snapshot();
         let mut pods = snapshot.pods.seen().ids().map(|at| (at, snapshot.pods.at(at)));
-        let placed = pods.find_map(|(at, pod)| Some((at, bound(&before, pod)?)));
+        let placed = pods.find_map(|(at, pod)| Some((at, bound(&before, pod, draw)?)));
         let Some(placed) = placed else { break };
         let mut next = snapshot.clone();
         next.objects.pods.exchange([], vec![placed]);
@@ -242,7 +246,7 @@ fn a_bound_pod(before: &Before<'_>, workload: &WorkloadKey) -> Option<Name> {
 }
 
 /// The pod on a node that takes it, where it waits for one and no pod of its workload has any.
-fn bound(before: &Before<'_>, pod: &Pod) -> Option<Pod> {
+fn bound(before: &Before<'_>, pod: &Pod, draw: usize) -> Option<Pod> {
     let waits = pod.node().is_none() && !pod.finished() && !pod.metadata.terminating();
     let workload = workloads::key(before.snapshot(), pod);
     if !waits
@@ -252,7 +256,8 @@ fn bound(before: &Before<'_>, pod: &Pod) -> Option<Pod> {
         return None;
     }
     let decisions = scheduling::decide_all(&before.placement, &incoming(pod));
-    let node = decisions.get(&Decision::Fits)?.iter().next()?;
+    let nodes = decisions.get(&Decision::Fits)?;
+    let node = nodes.iter().nth(draw.checked_rem(nodes.len())?)?;
     let mut bound = pod.clone();
     bound.node_name = before.placement.node(node).name().to_owned().into();
     bound.spec = Pod::asks((*pod.spec).clone(), &bound.node_name);

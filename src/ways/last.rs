@@ -85,5 +85,5 @@ pub fn without(snapshot: &Snapshot, document: &DrainPreflight) -> Result<Snapsho
         name: row.pod.clone(),
         object: None,
     });
-    what_if::react(cluster, gone.collect())
+    what_if::react(cluster, gone.collect(), 0)
 }

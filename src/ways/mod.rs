@@ -52,7 +52,7 @@ const DRAWS: usize = 4;
 
 /// The cluster once the scheduler has placed what waits.
 pub fn at_rest<'a>(before: Before<'a>, arena: &'a Arena<Snapshot>) -> Before<'a> {
-    altered::at_rest(altered::strangers_placed(before, arena), arena, 0)
+    altered::at_rest(altered::strangers_placed(before, arena, 0), arena, 0)
 }
 
 /// What goes down in a drain, and until when.

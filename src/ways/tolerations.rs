@@ -78,22 +78,12 @@ pub fn rolled_out(snapshot: Snapshot, workload: &WorkloadKey) -> Result<Snapshot
         goes_through(&before, workload, &kept)?;
         what_if::Edit::merged(&snapshot, Kind::Deployment, (namespace, name), &patch(&kept))?
     };
-    let ready = ready(&snapshot, workload);
-    let rolled = what_if::react(snapshot, vec![edit])?;
-    match self::ready(&rolled, workload) < ready {
-        true => Err("without its tolerations it fits on no other node".to_owned()),
-        false => Ok(rolled),
-    }
+    what_if::react(snapshot, vec![edit], 0)
 }
 
 fn deployment<'a>(snapshot: &'a Snapshot, workload: &WorkloadKey) -> Option<&'a Deployment> {
     let found = snapshot.deployments.find(&workload.namespace, &workload.name);
     found.filter(|_| workload.kind == "Deployment")
-}
-
-fn ready(snapshot: &Snapshot, workload: &WorkloadKey) -> usize {
-    let made = Before::new(snapshot).of_workload(workload);
-    made.iter().flat_map(|made| &made.pods).filter(|member| member.ready).count()
 }
 
 /// Whether a rollout replaces all pods, and leaves one Ready at any time.
@@ -103,6 +93,9 @@ fn goes_through(
     tolerations: &[Toleration],
 ) -> Result<(), String> {
     let mut new = deployment(before.snapshot(), workload).ok_or("it was not read")?.clone();
+    if new.spec.paused {
+        return Err("its rollout is paused".to_owned());
+    }
     new.spec.template.spec.tolerations = tolerations.to_vec().into();
     let stops = surge::fenceposts(&new)
         .is_none_or(|(_, unavailable)| unavailable >= new.spec.replicas.unwrap_or(1));

@@ -10,8 +10,12 @@ use super::StringMap;
 use super::managed::{ManagedFields, REMOVED};
 use super::slim::{is_zero, map_only, nullable};
 
-/// The manifest that an object was made from. Of it only the version of an autoscaler is kept.
+/// The manifest that an object was made from. Of it only the version of an autoscaler is kept, or
+/// [`SETS_REPLICAS`].
 pub const APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+
+/// In a manifest that names the number of replicas.
+pub const SETS_REPLICAS: &str = "\"replicas\":";
 
 /// On what the cluster version operator of OpenShift takes from its release image
 /// (openshift/cluster-version-operator: `docs/dev/operators.md`): it sets back what is changed by
@@ -29,6 +33,7 @@ const ANNOTATIONS: &[&str] = &[
     "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes",
     "cluster.x-k8s.io/cluster-namespace",
     "cluster.x-k8s.io/machine",
+    "controller.kubernetes.io/pod-deletion-cost",
     "karpenter.sh/do-not-disrupt",
     APPLIED,
     RELEASE,
@@ -73,10 +78,9 @@ fn annotations<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Shared<Stri
                 match name {
                     Some(APPLIED) => {
                         let manifest: String = map.next_value()?;
-                        if let Some(version) =
-                            REMOVED.iter().find(|version| manifest.contains(**version))
-                        {
-                            read.insert(APPLIED.into(), (*version).into());
+                        let mut parts = REMOVED.iter().chain([&SETS_REPLICAS]);
+                        if let Some(part) = parts.find(|part| manifest.contains(**part)) {
+                            read.insert(APPLIED.into(), (*part).into());
                         }
                     }
                     Some(name) => {

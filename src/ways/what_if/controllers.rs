@@ -1,6 +1,6 @@
 //! What controllers and the scheduler make of changed objects.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use typed_arena::Arena;
 
@@ -16,12 +16,14 @@ use crate::simulation::before::Before;
 use crate::ways::{admitted, altered, replicas};
 
 use super::edit::Edit;
+use super::{rollout, scale_down};
 
-/// Makes the changes, and lets the cluster come to rest.
+/// Makes the changes, and lets the cluster come to rest. What is left to chance is chosen anew for
+/// each `draw`.
 ///
 /// # Errors
 /// What cannot be simulated.
-pub fn react(old: Snapshot, edits: Vec<Edit>) -> Result<Snapshot, String> {
+pub fn react(old: Snapshot, edits: Vec<Edit>, draw: usize) -> Result<Snapshot, String> {
     if edits.is_empty() {
         return Ok(old);
     }
@@ -41,9 +43,10 @@ pub fn react(old: Snapshot, edits: Vec<Edit>) -> Result<Snapshot, String> {
     }
     drop_pods_of_missing_nodes(&mut new);
     for key in &touched {
-        run_as_many_as_desired(&old, &mut new, key)?;
+        run_as_many_as_desired(&old, &mut new, key, draw)?;
     }
-    let mut new = at_rest(new)?;
+    let mut new = at_rest(new, draw)?;
+    touched.iter().try_for_each(|key| rollout::finished(&old, &new, key))?;
     elect(&old, &mut new);
     Ok(new)
 }
@@ -149,7 +152,14 @@ fn run_as_many_as_desired(
     old: &Snapshot,
     new: &mut Snapshot,
     key: &WorkloadKey,
+    draw: usize,
 ) -> Result<(), String> {
+    let set = old.replica_sets.find(&key.namespace, &key.name).filter(|_| key.kind == "ReplicaSet");
+    if let Some(owner) =
+        set.and_then(|set| set.metadata.controller()).filter(|it| it.kind == "Deployment")
+    {
+        return Err(format!("deployment {} writes its ReplicaSets back: change that", owner.name));
+    }
     if let Some(scaler) = checks::autoscaler(new, key)
         && desired(new, key)
             != desired(old, key)
@@ -172,11 +182,14 @@ fn run_as_many_as_desired(
         new.objects.pods.exchange(now, Vec::new());
         return Ok(());
     };
-    let rolled = replicas::template(old, key).is_none_or(|old| *old != template);
+    let rolled = rollout::replaces_pods(old, new, key);
+    if rolled {
+        rollout::can_begin(new, key, &now)?;
+    }
     let model = of_workload(old).first().map(|at| old.pods.at(*at).clone()).filter(|_| !rolled);
     let kept: Vec<PodId> = match rolled {
         true => Vec::new(),
-        false => kept(new, key, &now, desired(new, key)),
+        false => scale_down::kept(new, key, &now, desired(new, key), draw),
     };
     let gone: Vec<PodId> = now.iter().copied().filter(|at| !kept.contains(at)).collect();
     let owner = owner(new, key, &template, model.as_ref());
@@ -202,27 +215,6 @@ fn run_as_many_as_desired(
     new.objects.pods.exchange(gone, Vec::new());
     made.into_iter().for_each(|pod| new.objects.pods.store(pod));
     Ok(())
-}
-
-/// The pods that a controller keeps of more than it wants: a StatefulSet the lowest ordinals,
-/// others those that run, are Ready, and share their node with fewest of their kind
-/// (`pkg/controller/controller_utils.go`, `ActivePodsWithRanks`).
-fn kept(new: &Snapshot, key: &WorkloadKey, now: &[PodId], desired: i64) -> Vec<PodId> {
-    let mut on_node: BTreeMap<&str, usize> = BTreeMap::new();
-    let mut ranked: Vec<(bool, bool, usize, i64, PodId)> = Vec::new();
-    for at in now {
-        let pod = new.pods.at(*at);
-        let before = on_node.entry(pod.node().unwrap_or_default()).or_default();
-        let ordinal =
-            stateful_set::ordinal(&pod.metadata.name).filter(|_| key.kind == "StatefulSet");
-        ranked.push(match ordinal {
-            Some(ordinal) => (false, false, 0, ordinal, *at),
-            None => (pod.node().is_none(), !pod.ready(), *before, 0, *at),
-        });
-        *before += 1;
-    }
-    ranked.sort_unstable();
-    ranked.into_iter().take(usize::try_from(desired).unwrap_or(0)).map(|(.., at)| at).collect()
 }
 
 /// What owns the pods: of a Deployment its ReplicaSet, a new one for a new template.
@@ -311,11 +303,11 @@ fn with_own_claims(new: &Snapshot, key: &WorkloadKey, mut pod: Pod) -> Pod {
 }
 
 /// The scheduler places what waits, and budgets are counted anew.
-fn at_rest(snapshot: Snapshot) -> Result<Snapshot, String> {
+fn at_rest(snapshot: Snapshot, draw: usize) -> Result<Snapshot, String> {
     let arena = Arena::new();
     let before = Before::new(arena.alloc(snapshot));
-    let before = altered::strangers_placed(before, &arena);
-    let (before, preempts) = altered::settled(before, &arena, 0);
+    let before = altered::strangers_placed(before, &arena, draw);
+    let (before, preempts) = altered::settled(before, &arena, draw);
     if preempts {
         return Err("new pods preempt others, which is not simulated".to_owned());
     }

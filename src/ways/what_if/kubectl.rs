@@ -201,12 +201,21 @@ pub fn edits(snapshot: &Snapshot, line: &str) -> Result<Vec<Edit>, String> {
     let namespace = line.connection.namespace.as_deref().unwrap_or("default");
     let target = Target { snapshot, namespace };
     match line.verb {
-        Verb::Scale { objects, replicas, .. } => target.each(&objects, None, |_, object| {
-            object["spec"]["replicas"] = replicas.into();
-            Ok(())
-        }),
+        Verb::Scale { objects, replicas, current_replicas, .. } => {
+            target.each(&objects, None, |_, object| {
+                let now = object["spec"]["replicas"].as_i64().unwrap_or(1);
+                if current_replicas.is_some_and(|expected| expected >= 0 && expected != now) {
+                    return Err(format!("kubectl rejects it, as --current-replicas is not {now}"));
+                }
+                object["spec"]["replicas"] = replicas.into();
+                Ok(())
+            })
+        }
         Verb::Cordon(nodes) => target.cordon(&nodes, true),
         Verb::Uncordon(nodes) => target.cordon(&nodes, false),
+        Verb::Delete { cascade: Some(Some(how)), .. } if how == "orphan" || how == "false" => {
+            Err("pods that lose their controller are not simulated".to_owned())
+        }
         Verb::Delete { objects, .. } => {
             let mut edits = target.each(&objects, None, |kind, _| match kind {
                 Kind::Namespace => Err("what a namespace takes along is not simulated".to_owned()),

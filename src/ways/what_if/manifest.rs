@@ -6,6 +6,7 @@ use std::path::Path;
 use serde_json::Value;
 
 use crate::cluster::kinds::Kind;
+use crate::cluster::objects::{APPLIED, SETS_REPLICAS};
 use crate::cluster::snapshot::Snapshot;
 use crate::values::source::Source;
 
@@ -56,6 +57,12 @@ fn applied(snapshot: &Snapshot, manifest: &Value) -> Result<Edit, String> {
     };
     let mut object = match existing(snapshot, kind, namespace, name) {
         Ok(mut object) => {
+            // What the last apply set and this one leaves out gets its default.
+            if object["metadata"]["annotations"][APPLIED] == SETS_REPLICAS
+                && matches!(kind, Kind::Deployment | Kind::StatefulSet)
+            {
+                object["spec"]["replicas"] = 1.into();
+            }
             merge(&mut object, manifest, true);
             one_threshold(kind, &mut object, manifest);
             object

@@ -35,7 +35,7 @@ const CLUSTER: &str = "
 
 fn with(changes: &[&str]) -> Result<Snapshot, String> {
     let changes: Vec<String> = changes.iter().map(|change| (*change).to_owned()).collect();
-    changed(snapshot(CLUSTER), &changes)
+    changed(snapshot(CLUSTER), &changes, 0)
 }
 
 /// How many pods of web run on each node, and how many evictions its budget allows.
@@ -87,16 +87,54 @@ fn controllers_and_the_scheduler_follow_what_is_typed() {
             (2, 0, 0),
         ),
         // Another template: a rollout makes all pods anew.
-        (
-            vec![
-                cordon,
-                "kubectl patch deploy web -n app -p '{\"spec\":{\"template\":{\"metadata\":{\"labels\":{\"version\":\"2\"}}}}}'",
-            ],
-            (0, 2, 0),
-        ),
+        (vec![cordon, RELABEL], (0, 2, 0)),
     ] {
         assert_eq!(web(&changes), result, "{changes:?}");
     }
+}
+
+const RELABEL: &str = "kubectl patch deploy web -n app -p \
+    '{\"spec\":{\"template\":{\"metadata\":{\"labels\":{\"version\":\"2\"}}}}}'";
+
+#[test]
+fn a_paused_rollout_moves_no_pod() {
+    let pause = "kubectl patch deploy web -n app -p '{\"spec\":{\"paused\":true}}'";
+    assert_eq!(web(&["kubectl cordon n1", pause, RELABEL]), (2, 0, 0));
+}
+
+#[test]
+fn a_rollout_that_its_old_pods_block_is_refused() {
+    let apart = "kubectl patch deploy web -n app -p '{\"spec\":{\"template\":{\"spec\":{\"affinity\":\
+        {\"podAntiAffinity\":{\"requiredDuringSchedulingIgnoredDuringExecution\":[{\"topologyKey\":\"host\",\
+        \"labelSelector\":{\"matchLabels\":{\"app\":\"web\"}}}]}}}}}}'";
+    let labels = ["kubectl label node n1 host=n1", "kubectl label node n2 host=n2"];
+    let spread = ["kubectl cordon n1", "kubectl delete pod web-1-a -n app", "kubectl uncordon n1"];
+    let refusal = with(&[&labels[..], &spread, &[apart]].concat()).unwrap_err();
+    assert!(refusal.contains("its old pods keep the first new one off every node"), "{refusal}");
+}
+
+#[test]
+fn a_scale_down_keeps_the_pod_that_a_replica_set_keeps() {
+    let kept = |first: &str, second: &str, change: &str| {
+        let status = "status: {phase: Running, ";
+        let started = |time| format!("status: {{startTime: '{time}', phase: Running, ");
+        let cluster =
+            CLUSTER.replacen(status, &started(first), 1).replacen(status, &started(second), 1);
+        let mut cluster = snapshot(&cluster);
+        cluster.observed_at = "2026-01-31T00:00:00Z".parse().ok();
+        let changes = [format!("{change}\nkubectl scale deploy/web -n app --replicas=1")];
+        let names = (0..8).map(|draw| {
+            let after = changed(cluster.clone(), &changes, draw).unwrap();
+            after.pods.seen().iter().map(|pod| pod.metadata.name.clone()).collect::<String>()
+        });
+        Vec::from_iter(std::collections::BTreeSet::from_iter(names)).join(" or ")
+    };
+    let (old, new) = ("2026-01-01T00:00:00Z", "2026-01-30T00:00:00Z");
+    assert_eq!(kept(old, new, ""), "web-1-a");
+    assert_eq!(kept(new, old, ""), "web-1-b");
+    assert_eq!(kept(old, "2026-01-01T00:00:09Z", ""), "web-1-a or web-1-b");
+    let dear = "kubectl annotate pod web-1-b -n app controller.kubernetes.io/pod-deletion-cost=9";
+    assert_eq!(kept(old, new, dear), "web-1-b");
 }
 
 #[test]
@@ -123,6 +161,22 @@ spec: {replicas: 2, selector: {matchLabels: {app: web}}, template: {metadata: {l
 }
 
 #[test]
+fn replicas_that_a_manifest_no_longer_sets_become_one() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let manifest = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: app}}";
+    std::fs::write(&file, manifest).unwrap();
+    let file = file.path().to_str().unwrap();
+    let applied = |spec: &str| {
+        format!(
+            "kubectl annotate deploy web -n app {}='{{\"spec\":{{{spec}}}}}'",
+            crate::cluster::objects::APPLIED
+        )
+    };
+    assert_eq!(web(&[&applied("\"replicas\":2"), file]), (1, 0, 0));
+    assert_eq!(web(&[&applied("\"paused\":false"), file]), (2, 0, 0));
+}
+
+#[test]
 fn what_cannot_be_simulated_is_refused() {
     for (change, why) in [
         ("kubectl drain n1", "name the nodes of a drain as arguments"),
@@ -137,6 +191,12 @@ fn what_cannot_be_simulated_is_refused() {
         ),
         ("kubectl scale deploy/web -n app --replicas='3", "a quote is not closed"),
         ("kubectl scale deploy/web -n app", "--replicas"),
+        ("kubectl delete deploy web -n app --cascade=orphan", "pods that lose their controller"),
+        ("kubectl scale deploy/web -n app --replicas=3 --current-replicas=1", "is not 2"),
+        (
+            "kubectl scale rs/web-1 -n app --replicas=3",
+            "deployment web writes its ReplicaSets back",
+        ),
         ("web.yaml", "neither a file nor a kubectl command"),
     ] {
         let refusal = with(&[change]).unwrap_err();
