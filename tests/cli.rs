@@ -3,6 +3,8 @@
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 #[cfg(unix)]
+#[path = "cli/pasted.rs"]
+mod pasted;
 #[path = "cli/plan_script.rs"]
 mod plan_script;
 

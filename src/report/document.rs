@@ -441,9 +441,12 @@ pub struct DrainPreflight {
     pub reboot: Reboot,
     /// The command line that the verdict holds for.
     pub drain_command: String,
-    /// What ends the cordon of its nodes.
+    /// What ends the cordon of its nodes; `None` where the drain command uncordons each in turn.
     #[serde(skip)]
-    pub uncordon: String,
+    pub uncordon: Option<String>,
+    /// What ends the cordons that the drain itself makes.
+    #[serde(skip)]
+    pub undo_cordons: Option<String>,
     /// Those of its nodes that are cordoned already.
     #[serde(skip)]
     pub cordoned: Vec<String>,
@@ -488,6 +491,7 @@ impl Way {
             as_it_is: false,
             needs_nodes: false,
             in_two_parts: false,
+            in_turn: false,
             dry_run: false,
             delete_node: None,
             before: Vec::new(),
@@ -525,6 +529,9 @@ pub struct Way {
     /// Whether a drain of other pods comes before it.
     #[serde(skip)]
     pub in_two_parts: bool,
+    /// Whether its command drains and uncordons one node after the other.
+    #[serde(skip)]
+    pub in_turn: bool,
     /// Whether the last command before the drain is a dry run of it, which may fail.
     #[serde(skip)]
     pub dry_run: bool,

@@ -28,6 +28,8 @@ pub enum Fate {
     NoReadyPod,
     /// The same in some outcomes.
     MayHaveNoReadyPod,
+    /// A StatefulSet is left without a majority of its pods, against its PDB.
+    MayLoseQuorum,
     /// A model.
     NoAnswer,
     /// A webhook or an API that has no ready endpoint, as the workload behind it is down.
@@ -50,6 +52,7 @@ impl Fate {
             Self::Fails => "fails",
             Self::NoReadyPod => agreeing(count, "has no Ready pod", "have no Ready pod"),
             Self::MayHaveNoReadyPod => "may have no Ready pod",
+            Self::MayLoseQuorum => agreeing(count, "may lose its quorum", "may lose their quorum"),
             Self::NoAnswer => agreeing(count, "does not answer", "do not answer"),
             Self::NoEndpoint => agreeing(count, "has no ready endpoint", "have no ready endpoint"),
             Self::Lost => agreeing(count, "is deleted permanently", "are deleted permanently"),

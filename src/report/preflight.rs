@@ -109,11 +109,7 @@ fn page(doc: &DrainPreflight, detail: Detail) -> Page {
     page.section("", [headline.into(), Block::Loads(doc.node_loads.clone())]);
     let go_ahead = doc.worst().is_none() && doc.header.provided.is_none();
     if go_ahead {
-        let after = Prose::text(format!("After the work on {}:", words::nodes(&doc.nodes)));
-        page.section(
-            "",
-            [ways::command(&doc.drain_command), after.into(), ways::command(&doc.uncordon)],
-        );
+        page.section("", ways::commands(doc, &ways::plain(doc)));
     }
     page.section("Way out", ways::blocks(doc, wide));
     let fix = first_lines::to_fix(doc).map(|finding| &finding.remedy);

@@ -370,8 +370,9 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
         } else {
             some_in_words(&way.steps, 2)
         };
-        notes
-            .push(Prose::labelled(TO_DO, format!("before it begins, {steps} ({commands} below).")));
+        let first =
+            ways::repair_first(&doc.findings).unwrap_or_else(|| "before it begins, ".to_owned());
+        notes.push(Prose::labelled(TO_DO, format!("{first}{steps} ({commands} below).")));
         notes.push(Prose::labelled(RESULT, ways::result(way)));
     } else if let Some(finding) = to_fix(doc)
         && !finding.remedy.text.is_empty()

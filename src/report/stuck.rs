@@ -234,7 +234,8 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
 fn to_do(doc: &StuckNodes) -> Option<String> {
     let stuck = || doc.nodes.iter().filter(|node| node.state == HeldState::Stuck);
     if stuck().any(|node| !node.ways.is_empty()) {
-        return Some("run the commands below. The drain then continues.".to_owned());
+        let first = ways::repair_first(&doc.findings).unwrap_or_default();
+        return Some(format!("{first}run the commands below. The drain then continues."));
     }
     let open = doc.findings.iter().find(|finding| finding.severity > Severity::Info);
     if let Some(finding) = open {

@@ -2,8 +2,8 @@
 
 use crate::findings::codes::Code;
 use crate::findings::finding::{Certainty, Finding, Helps, Severity};
-use crate::text::harmless;
 use crate::text::shell::shell_quote;
+use crate::text::{arguments, harmless};
 
 use super::document::{DrainPreflight, FewerReplicas, Way};
 use super::downtime;
@@ -11,16 +11,18 @@ use super::hindrance::Hindrance;
 use super::page::{Block, Prose};
 use super::words;
 
+/// The command uncordons each node by itself.
+const IN_TURN: &str = "Work on each node before its uncordon: `drain-plan -o sh` pauses for that.";
+
 /// What to do, where there is a way out.
 pub fn to_do(doc: &DrainPreflight, way: &Way) -> String {
     let open = doc.findings.iter().filter(|finding| finding.counts());
-    let mut remedies = doc.worst().into_iter().chain(open).map(|finding| &finding.remedy);
-    let repair = remedies.clone().find(|remedy| remedy.helps == Helps::First);
+    let findings = doc.worst().into_iter().chain(open);
+    let repair = repair_first(findings.clone());
+    let mut remedies = findings.map(|finding| &finding.remedy);
     let instead = doc.worst().and_then(|worst| worst.remedy.instead.as_ref());
     let first = match (repair, &way.delete_node, instead) {
-        (Some(repair), ..) => {
-            format!("{}, then check again. If that cannot wait, ", repair.alone())
-        }
+        (Some(repair), ..) => repair,
         // A machine that is off stops no pod, and keeps those of StatefulSets from being replaced.
         (_, Some(delete), _) => {
             format!("if the machine is lost, run `{delete}`. Otherwise restart its kubelet, or ")
@@ -30,7 +32,7 @@ pub fn to_do(doc: &DrainPreflight, way: &Way) -> String {
     };
     // The uncordon is among the commands.
     let later = remedies.find(|remedy| {
-        remedy.helps == Helps::After && remedy.command.as_ref() != Some(&doc.uncordon)
+        remedy.helps == Helps::After && (remedy.command.is_none() || remedy.command != doc.uncordon)
     });
     let last = match later {
         Some(later) if way.as_it_is => format!(" {}.", words::capital(later.alone())),
@@ -44,6 +46,13 @@ pub fn to_do(doc: &DrainPreflight, way: &Way) -> String {
         ""
     };
     format!("{first}{}.{last}{save}", what_to_do(way))
+}
+
+/// How a to-do begins where something is broken already.
+pub fn repair_first<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Option<String> {
+    let mut remedies = findings.into_iter().filter(|it| it.counts()).map(|it| &it.remedy);
+    let repair = remedies.find(|remedy| remedy.helps == Helps::First)?;
+    Some(format!("{}, then check again. If that cannot wait, ", repair.alone()))
 }
 
 /// What comes of a way: what goes down all the same, and what else it costs.
@@ -123,23 +132,35 @@ pub fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
             blocks.push(Prose::text("Or, with fewer commands:").into());
         }
         blocks.extend(goes_down(way, wide));
-        blocks.extend(way.before.iter().chain([&way.drain_command]).map(command));
-
-        let nodes = words::nodes(&doc.nodes);
-        blocks.push(
-            match way.after.is_empty() {
-                // Each node is uncordoned by the command itself.
-                true => Prose::text(
-                    "Work on each node before its uncordon: `drain-plan -o sh` pauses for that.",
-                ),
-                false => Prose::text(format!("After the work on {nodes}:")),
-            }
-            .into(),
-        );
-        blocks.extend(way.after.iter().map(command));
+        blocks.extend(commands(doc, way));
         blocks.extend(permanent(way));
     }
     blocks
+}
+
+/// The commands of a way, to be pasted.
+pub fn commands(doc: &DrainPreflight, way: &Way) -> Vec<Block> {
+    let mut before = way.before.clone();
+    if let Some(dry_run) = before.last_mut().filter(|_| way.dry_run) {
+        // A shell goes on with a pasted block after a failure.
+        dry_run.push_str(" &&");
+    }
+    let after = match (way.in_turn, way.after.is_empty()) {
+        (true, true) => IN_TURN.to_owned(),
+        (true, false) => format!("{IN_TURN} After the last node:"),
+        (false, _) => format!("After the work on {}:", words::nodes(&doc.nodes)),
+    };
+    let drain = before.iter().chain([&way.drain_command]).map(command);
+    drain.chain([Prose::text(after).into()]).chain(way.after.iter().map(command)).collect()
+}
+
+/// The drain as it was asked for.
+pub fn plain(doc: &DrainPreflight) -> Way {
+    Way {
+        in_turn: doc.uncordon.is_none(),
+        after: Vec::from_iter(doc.uncordon.clone()),
+        ..Way::of(doc.drain_command.clone(), doc.drain.outcome, doc.drain.certainty, doc.verdict)
+    }
 }
 
 /// What makes a way out impossible, or one without downtime.
@@ -191,38 +212,48 @@ pub fn command(line: impl Into<String>) -> Block {
 
 /// A script of the best way. Where a command fails it puts back what it changed.
 pub fn script(doc: &DrainPreflight) -> Option<String> {
-    let drain = &doc.drain;
-    let plain = Way::of(doc.drain_command.clone(), drain.outcome, drain.certainty, doc.verdict);
+    let plain = plain(doc);
     let safe = doc.verdict == crate::findings::finding::Verdict::Safe;
     let way = doc.ways.first().or(safe.then_some(&plain))?;
     let nodes = harmless(&words::nodes(&doc.nodes), false).into_owned();
     let read_at = doc.header.observed_at.as_deref().unwrap_or("an unknown time");
-    let lines = |lines: &[String], indent: &str, end: &str| -> String {
-        lines.iter().map(|line| format!("{indent}{line}{end}\n")).collect()
-    };
     let down =
         way.downtime.iter().map(|down| format!("# {}.\n", harmless(&down.to_string(), false)));
+    let given = doc.header.assumed.iter().filter(|assumed| assumed.given);
+    let given =
+        given.map(|it| format!("# Assumed, and not done here: {}\n", harmless(&it.what, false)));
+    let down = given.chain(down).chain(way.in_turn.then(|| format!("# {IN_TURN}\n")));
     let mut text = format!(
         "#!/bin/sh\n# Drains {nodes}, as predicted for the cluster at {}.\n{}set -eu\n\n",
         harmless(read_at, false),
         down.collect::<String>()
     );
-    if !way.after.is_empty() {
+    // A cordon that was there before stays, and a comment alone is no body of a function.
+    let changes = way.after.iter().filter(|line| {
+        !way.before.is_empty() && !line.starts_with('#') && Some(*line) != doc.uncordon.as_ref()
+    });
+    let undo = Vec::from_iter(doc.undo_cordons.iter().chain(changes));
+    if !undo.is_empty() {
         text.push_str("# Puts everything back.\nput_back() {\n");
-        // Where nothing was changed before it, only the cordon is undone.
-        let undone = if way.before.is_empty() { 1 } else { way.after.len() };
-        text.push_str(&lines(&way.after[..undone], "  ", " || true"));
+        undo.iter().for_each(|line| text.push_str(&format!("  {line} || true\n")));
         text.push_str("}\n\n");
         text.push_str(
             "trap 'echo \"not drained: putting back what was changed\" >&2; put_back' EXIT\n\
              trap 'exit 130' INT\ntrap 'exit 143' TERM HUP\n\n",
         );
     }
-    text.push_str(&lines(&way.before, "", ""));
-    text.push_str(&lines(std::slice::from_ref(&way.drain_command), "", ""));
+    for line in way.before.iter().chain([&way.drain_command]) {
+        // `set -e` ignores a failure before an `&&`.
+        let stop = if arguments(line).contains(&"&&") { " || exit" } else { "" };
+        text.push_str(&format!("{line}{stop}\n"));
+    }
     if !way.after.is_empty() {
         text.push_str("\ntrap - EXIT INT TERM HUP\n");
-        let after = format!("Drained. After the work on {nodes}, run:\n{}", way.after.join("\n"));
+        let when = match way.in_turn {
+            true => "Drained and uncordoned. To finish".to_owned(),
+            false => format!("Drained. After the work on {nodes}"),
+        };
+        let after = format!("{when}, run:\n{}", way.after.join("\n"));
         text.push_str(&format!("printf '%s\\n' {}\n", shell_quote(&after)));
     }
     Some(text)

@@ -6,12 +6,15 @@ use crate::checks::drain::preflight::{self, Request};
 use crate::checks::drain::stuck::without_awaited;
 use crate::cluster::snapshot::Snapshot;
 use crate::drainers::Pods;
+use crate::findings::codes::Code;
 use crate::findings::finding::Certainty;
 use crate::findings::outcome::DrainOutcome;
 use crate::gpustack::install::Found;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::eviction;
+use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::report::document::Way;
+use crate::report::downtime::{Downtime, Fate};
 use crate::report::hindrance::Hindrance;
 use crate::report::run::DrainerRun;
 use crate::ways::{self, what_if};
@@ -26,9 +29,16 @@ const MOST: usize = 50;
 
 /// Adds the way out, or what makes one impossible.
 pub(super) fn add(run: &mut DrainerRun, snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) {
-    let (before, after) = (Vec::new(), Vec::new());
-    let start =
-        Tried { steps: Vec::new(), before, after, cluster: snapshot.clone(), run: run.clone() };
+    let (steps, before, after, costs, interrupted) = Default::default();
+    let start = Tried {
+        steps,
+        before,
+        after,
+        costs,
+        interrupted,
+        cluster: snapshot.clone(),
+        run: run.clone(),
+    };
     let finishes = match start.until_it_finishes(found, asked) {
         Ok(finishes) => finishes,
         Err(reasons) => {
@@ -37,10 +47,11 @@ pub(super) fn add(run: &mut DrainerRun, snapshot: &Snapshot, found: &Found<'_>, 
         }
     };
     let (best, reasons) = finishes.with_less_downtime(found, asked);
-    let downtime = best.run.downtime();
+    let mut downtime = best.run.downtime();
     if !downtime.is_empty() {
         run.no_way_out = reasons;
     }
+    extended(&mut downtime, best.costs);
     if best.before.is_empty() {
         ways::retract(&mut run.findings, snapshot);
         return;
@@ -61,6 +72,10 @@ struct Tried {
     steps: Vec<String>,
     before: Vec<String>,
     after: Vec<String>,
+    /// What the commands themselves take down or give up, which the run no longer shows.
+    costs: Vec<Downtime>,
+    /// The workloads of pods that the drainer would have waited for.
+    interrupted: BTreeSet<WorkloadKey>,
     cluster: Snapshot,
     run: DrainerRun,
 }
@@ -89,6 +104,7 @@ impl Tried {
                 match way_past(&node, &self.cluster, found, asked) {
                     Past::Free => {}
                     Past::Way(way) => self.change(*way)?,
+                    Past::Awaited(way, workloads) => self.interrupt(*way, workloads)?,
                     Past::Blocked(reasons) => return Err(reasons),
                 }
             }
@@ -128,9 +144,32 @@ impl Tried {
         (self, reasons)
     }
 
+    /// Adds a way that lets go of pods of these workloads, which the drainer waits for.
+    ///
+    /// # Errors
+    /// One of them held up another node before. Its next pod would, too, and has no name yet.
+    fn interrupt(
+        &mut self,
+        way: Way,
+        workloads: BTreeSet<WorkloadKey>,
+    ) -> Result<(), Vec<Hindrance>> {
+        if let Some(again) = self.interrupted.intersection(&workloads).next() {
+            let why = "its replacements hold up the next node, too. Change its pod template first";
+            return Err(vec![Hindrance {
+                workloads: vec![again.name.clone()],
+                why: why.to_owned(),
+            }]);
+        }
+        self.interrupted.extend(workloads);
+        extended(&mut self.costs, way.downtime.clone());
+        self.change(way)
+    }
+
     /// Adds the commands of a way, and makes its changes.
     fn change(&mut self, way: Way) -> Result<(), Vec<Hindrance>> {
         extended(&mut self.steps, way.steps);
+        let quorums = way.downtime.into_iter().filter(|down| down.fate == Fate::MayLoseQuorum);
+        extended(&mut self.costs, quorums.collect());
         let before = extended(&mut self.before, way.before);
         // What was changed last is put back first.
         let mut after = way.after;
@@ -173,6 +212,8 @@ enum Past {
     Free,
     /// With these changes.
     Way(Box<Way>),
+    /// With commands on pods of these workloads, which the drainer waits for.
+    Awaited(Box<Way>, BTreeSet<WorkloadKey>),
     /// Not at all, for these reasons.
     Blocked(Vec<Hindrance>),
 }
@@ -188,9 +229,13 @@ fn way_past(node: &str, snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_
     ways::add(&mut alone, snapshot, found, &request);
     let awaited = without_awaited(snapshot, found, &request, &alone);
     let way = alone.ways.into_iter().next().map(|way| by_the_drainer(way, &request));
-    match way.filter(|way| !way.before.is_empty()).or(awaited) {
-        Some(way) => Past::Way(Box::new(way)),
-        None => Past::Blocked(alone.no_way_out),
+    let pods = alone.findings.into_iter().filter(|finding| finding.code == Code::PodAwaited);
+    let pods = pods.filter_map(|it| snapshot.pods.find(&it.object.namespace?, &it.object.name));
+    let workloads = pods.filter_map(|pod| workloads::key(snapshot, pod));
+    match (way.filter(|way| !way.before.is_empty()), awaited) {
+        (Some(way), _) => Past::Way(Box::new(way)),
+        (None, Some(way)) => Past::Awaited(Box::new(way), workloads.collect()),
+        (None, None) => Past::Blocked(alone.no_way_out),
     }
 }
 

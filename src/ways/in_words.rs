@@ -131,10 +131,12 @@ pub fn fewer_replicas(document: &DrainPreflight, changes: &[Change]) -> Vec<Fewe
             after if after > least => ("until", format!(", and {after} after that")),
             _ => ("even after", String::new()),
         };
-        let has = if loss.after.most > least { "may have" } else { "has" };
+        // Where something was not read, the numbers are those of the worst case.
+        let known = document.header.provided.is_none();
+        let has = if known && loss.after.most <= least { "has" } else { "may have" };
         let pods = format!("{least} instead of {before} Ready pods");
         let said = format!("{name} {has} {pods} {until} you uncordon the node{then}");
-        Some(FewerReplicas { name: name.clone(), said, certain: loss.after.most < before })
+        Some(FewerReplicas { name: name.clone(), said, certain: known && loss.after.most < before })
     });
     let mut fewer: Vec<FewerReplicas> = said.collect();
     let down =

@@ -17,6 +17,7 @@ mod last;
 mod lasting;
 mod operator;
 mod problem;
+mod quorum;
 mod reasons;
 mod replicas;
 mod search;
@@ -38,7 +39,7 @@ use crate::gpustack::install::Found;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::report;
 use crate::report::document::{DrainPreflight, Way, WorkloadLoss};
-use crate::report::downtime::Downtime;
+use crate::report::downtime::{Downtime, Fate};
 use crate::report::drain_plan::{BlockedNode, DrainPlan};
 use crate::simulation::before::Before;
 use crate::text::harmless;
@@ -231,8 +232,8 @@ fn as_it_is(document: &DrainPreflight, request: &Request, now: Problems) -> Opti
     if now.open > 0 || findings.any(helps) {
         return None;
     }
-    let nodes = request.nodes.iter().map(String::as_str);
-    let mut after = vec![request.kubectl.line(std::iter::once("uncordon").chain(nodes))];
+    let plain = report::ways::plain(document);
+    let mut after = plain.after.clone();
     let remedies = document.findings.iter().map(|finding| &finding.remedy);
     for remedy in remedies.filter(|remedy| remedy.helps == Helps::After) {
         let line = remedy
@@ -244,8 +245,6 @@ fn as_it_is(document: &DrainPreflight, request: &Request, now: Problems) -> Opti
             after.push(line);
         }
     }
-    let drain = &document.drain;
-    let command = document.drain_command.clone();
     Some(Way {
         downtime: now.downtime,
         fewer_replicas: in_words::fewer_replicas(document, &[]),
@@ -253,7 +252,7 @@ fn as_it_is(document: &DrainPreflight, request: &Request, now: Problems) -> Opti
         remarks: report::ways::remarks(document),
         as_it_is: true,
         after,
-        ..Way::of(command, drain.outcome, drain.certainty, document.verdict)
+        ..plain
     })
 }
 
@@ -394,17 +393,29 @@ fn way(search: &Search<'_>, found: &Found<'_>, changes: &[Change], judged: &Judg
             problem::of_model(&model.model, until)
         }));
     }
+    let mut fewer_replicas = in_words::fewer_replicas(document, changes);
+    let quorums = Vec::from_iter(downtime.iter().filter(|down| down.fate == Fate::MayLoseQuorum));
+    fewer_replicas.retain(|fewer| quorums.iter().all(|down| down.name != fewer.name));
+    let mut remarks = report::ways::remarks(document);
+    // Its losses are those of the worst case then.
+    if let Some(provided) = &document.header.provided {
+        remarks.push(format!("It is unknown whether {}", provided.conditions()));
+        for down in downtime.iter_mut().filter(|down| down.fate == Fate::NoReadyPod) {
+            down.fate = Fate::MayHaveNoReadyPod;
+        }
+    }
     downtime.dedup();
     downtime.sort_by_key(|down| Reverse(down.length));
     let certainty = if holds { document.drain.certainty } else { Certainty::Possible };
     let drain_command = document.drain_command.clone();
     Way {
         downtime,
-        fewer_replicas: in_words::fewer_replicas(document, changes),
+        fewer_replicas,
         steps: in_words::steps(changes, snapshot, nodes),
-        remarks: report::ways::remarks(document),
+        remarks,
         needs_nodes: short_sets(document, changes),
         in_two_parts: judged.first_drain.is_some(),
+        in_turn: document.uncordon.is_none(),
         delete_node: nodes.iter().find_map(|node| {
             let deletes = kubectl.line(["delete", "node", node]);
             commands_of(document).any(|command| *command == deletes).then_some(deletes)

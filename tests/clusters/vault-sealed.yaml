@@ -8,7 +8,7 @@ cases:
     verdict: unsafe
     outcome: hangs
     exit: 1
-    document: {/ways: [], /findings/0/remedy/text: "get the other pods of this PDB Ready, then check again"}
+    document: {/ways: [], /findings/0/remedy/text: get vault-0 Ready}
 ---
 {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: vault, namespace: vault, labels: {app.kubernetes.io/name: vault}}, spec: {replicas: 3, serviceName: vault, selector: {matchLabels: {app.kubernetes.io/name: vault, component: server}}, template: {metadata: {labels: {app.kubernetes.io/name: vault, component: server}}, spec: {containers: [{name: vault}]}}}}
 ---

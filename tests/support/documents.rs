@@ -179,7 +179,8 @@ fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPrefligh
             next_node_may_follow: true,
             why: String::new(),
         },
-        uncordon: "kubectl uncordon cp-1".into(),
+        undo_cordons: Some("kubectl uncordon cp-1".into()),
+        uncordon: Some("kubectl uncordon cp-1".into()),
         cordoned: Vec::new(),
         drain_command:
             "kubectl --context prod drain cp-1 --ignore-daemonsets --delete-emptydir-data".into(),

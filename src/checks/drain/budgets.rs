@@ -15,7 +15,7 @@ use crate::kubernetes::scheduling::{self, Incoming};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::operators as operators_of;
 use crate::simulation::ids::{BudgetId, CandidateId};
-use crate::simulation::model::Budget;
+use crate::simulation::model::{Budget, Workload};
 use crate::simulation::state::{PodFate, Progress, State, TerminationGrace};
 use crate::simulation::trace::{FinalState, Trace};
 
@@ -86,8 +86,10 @@ fn blocking_budget(context: &Context<'_>, index: BudgetId, entry: &Budget<'_>) -
     // Where this drain took no pod from under it, no replacement is to blame.
     let untouched = entry.first.allowed == 0
         && entry.candidates.iter().all(|candidate| end.fates[*candidate] == PodFate::Here);
-    let word = if late {
+    let word = if late && context.by.is_kubectl() {
         "allows no further eviction before --timeout ends the drain"
+    } else if late {
+        "allows no further eviction before the time limit ends the drain"
     } else if never {
         "never allows an eviction"
     } else if entry.first.overfull {
@@ -130,7 +132,14 @@ fn blocking_budget(context: &Context<'_>, index: BudgetId, entry: &Budget<'_>) -
                 context.by.left(node),
                 listed(&pods)
             ))
-            .fix(Remedy::new("raise --timeout, so that each replacement has time to become Ready")),
+            .fix(Remedy::new(match context.by.is_kubectl() {
+                true => {
+                    "raise --timeout, so that each replacement has time to become Ready".to_owned()
+                }
+                false => {
+                    format!("drain {node} with kubectl first, which waits for each replacement")
+                }
+            })),
         false => item
             .so(refusal_consequence(context, node, &pods))
             .fix(remedy(context, index, never, end, &refused)),
@@ -184,15 +193,15 @@ fn why_not_refilled(context: &Context<'_>, end: &State<'_>, index: BudgetId) -> 
                 why.push(match &trace.model.controllers[replacement.controller].never_ready {
                     Some(why) => format!("no replacement of {key} becomes Ready: {}", why.reason),
                     None => format!(
-                        "no pod of {key} is Ready now, so its replacement is not expected to be"
+                        "no pod of {} is Ready now, so its replacement is not expected to be",
+                        trace.model.revision(replacement.controller).unwrap_or(&key.to_string())
                     ),
                 })
             }
             Progress::Placed { .. } => {}
         }
     }
-    let unready: Vec<String> =
-        entry.others.iter().filter(|pod| !pod.healthy).map(|pod| pod.name.to_owned()).collect();
+    let unready = unready(entry);
     if !unready.is_empty() {
         why.push(format!("not Ready elsewhere: {}", listed(&unready)));
     }
@@ -319,9 +328,23 @@ fn remedy(
         // Each that is let go is one Ready pod less.
         _ if let Some(why) = unready => context.repair(why),
         _ if entry.others.iter().all(|pod| pod.healthy) => allowed(context, index, end, refused),
-        _ => Remedy::new("get the other pods of this PDB Ready, then check again")
+        _ => others_ready(entry, workload)
             .command(context.kubectl.line(["get", "pods", "-n", namespace, "-o", "wide"])),
     }
+}
+
+/// For a budget that other pods have used up. No further replica stands in for those of a
+/// StatefulSet, so their repair comes before any way out.
+fn others_ready(budget: &Budget<'_>, workload: Option<&Workload<'_>>) -> Remedy {
+    if workload.is_none_or(|workload| workload.key.kind != "StatefulSet") {
+        return Remedy::new("get the other pods of this PDB Ready, then check again");
+    }
+    Remedy::first(format!("get {} Ready", listed(&unready(budget))))
+}
+
+/// The names of a budget's pods on other nodes that are not Ready.
+fn unready(budget: &Budget<'_>) -> Vec<String> {
+    budget.others.iter().filter(|pod| !pod.healthy).map(|pod| pod.name.to_owned()).collect()
 }
 
 /// The first of the pods that are refused.

@@ -304,10 +304,10 @@ fn by_untried_template(
 
 /// Replacements that do not become Ready, as no other pod of the workload is, or for a known reason.
 fn never_ready(context: &Context<'_>, index: WorkloadId, entry: &Workload<'_>) -> Option<Applies> {
-    let controllers = context.trace.model.controllers_of(index);
-    let mut unready = controllers.filter(|controller| !controller.becomes_ready).peekable();
-    unready.peek()?;
-    let why = unready.find_map(|controller| controller.never_ready.as_ref());
+    let model = &context.trace.model;
+    let unready = model.controllers.ids_where(|it| it.workload == index && !it.becomes_ready);
+    let revision = model.revision(*unready.first()?);
+    let why = unready.iter().find_map(|id| model.controllers[*id].never_ready.as_ref());
     let key = &entry.key;
     Some(Applies {
         code: Code::ReplicaNeverReady,
@@ -322,7 +322,7 @@ fn never_ready(context: &Context<'_>, index: WorkloadId, entry: &Workload<'_>) -
             None => {
                 format!(
                     "no pod of {} is Ready now, so its replacement is not expected to be",
-                    key.name
+                    revision.unwrap_or(&key.name)
                 )
             }
         },

@@ -72,6 +72,9 @@ pub fn assess(snapshot: &Snapshot, request: &Request, wanted: Wanted) -> DrainPr
         document.header.provided = None;
     }
     document.nodes.clone_from(&request.nodes);
+    let (cordoned, schedulable) = request.by_cordon(snapshot);
+    (document.uncordon, document.cordoned) = (None, cordoned);
+    document.undo_cordons = request.uncordon(&schedulable);
     document.drain_command = in_turn::command(
         &request.kubectl,
         &request.nodes,

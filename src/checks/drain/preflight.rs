@@ -58,6 +58,19 @@ impl Request {
     pub fn in_turn(&self) -> bool {
         self.one_by_one && self.nodes.len() > 1
     }
+
+    /// Its nodes that are cordoned already, and the others.
+    pub(super) fn by_cordon(&self, snapshot: &Snapshot) -> (Vec<String>, Vec<String>) {
+        let cordoned =
+            |name: &String| snapshot.nodes.find("", name).is_some_and(|it| it.spec.unschedulable);
+        self.nodes.iter().cloned().partition(cordoned)
+    }
+
+    /// The command that uncordons nodes, if there are any.
+    pub(super) fn uncordon(&self, nodes: &[String]) -> Option<String> {
+        let words = std::iter::once("uncordon").chain(nodes.iter().map(String::as_str));
+        (!nodes.is_empty()).then(|| self.kubectl.line(words))
+    }
 }
 
 /// Plays the drain and writes down what it does.
@@ -102,6 +115,7 @@ pub fn judge(
             &request.nodes,
             &request.kubectl,
         );
+        let (cordoned, schedulable) = request.by_cordon(snapshot);
         let document = DrainPreflight {
             header: Header {
                 provided: judged.provided,
@@ -123,17 +137,9 @@ pub fn judge(
             unserved,
             leaders: leaders::leaders(&context).into_iter().map(|leader| leader.row).collect(),
             drain_command: context.drain_line(),
-            uncordon: request
-                .kubectl
-                .line(std::iter::once("uncordon").chain(request.nodes.iter().map(String::as_str))),
-            cordoned: request
-                .nodes
-                .iter()
-                .filter(|name| {
-                    snapshot.nodes.find("", name).is_some_and(|node| node.spec.unschedulable)
-                })
-                .cloned()
-                .collect(),
+            uncordon: request.uncordon(&request.nodes),
+            undo_cordons: request.uncordon(&schedulable),
+            cordoned,
             not_assessed: judged.not_assessed,
             ways: Vec::new(),
             no_way_out: Vec::new(),

@@ -18,7 +18,8 @@ use crate::findings::outcome::DrainOutcome;
 use crate::findings::provided::Provided;
 use crate::gpustack::install::Found;
 use crate::kubernetes::drain::{DrainFlags, Exception};
-use crate::report::document::{Action, DrainPreflight, EvictionRow, Header, Way};
+use crate::kubernetes::workloads;
+use crate::report::document::{Action, DrainPreflight, EvictionRow, Header, Way, WorkloadLoss};
 use crate::report::downtime::Downtime;
 use crate::report::stuck::{GivesUp, HeldNode, HeldState, LeftPod, StuckNodes};
 
@@ -121,9 +122,12 @@ pub fn without_awaited(
     let flags = DrainFlags { unlike_kubectl: None, ..request.flags.clone() };
     let evicted = preflight::assess(snapshot, found, &Request { flags, ..request.clone() });
     let (outcome, certainty) = (evicted.drain.outcome, evicted.drain.certainty);
+    let down = evicted.losses.iter().filter(|loss| loss.is_down());
+    let down = down.filter(|loss| awaited().any(|it| of_workload(snapshot, &it.object, loss)));
     (outcome == DrainOutcome::Finishes).then(|| Way {
         downtime: awaited()
             .map(|finding| Downtime::interrupted(finding.object.name.clone()))
+            .chain(down.map(|loss| Downtime::by(request.by, loss)))
             .collect(),
         // Once it is deleted, the next one may be scheduled there again.
         before: (request.flags.unlike_kubectl != Some(Exception::Movable))
@@ -133,6 +137,12 @@ pub fn without_awaited(
             .collect(),
         ..Way::of(drain.drain_command.clone(), outcome, certainty, evicted.verdict)
     })
+}
+
+/// Whether a pod is of the workload of a loss.
+fn of_workload(snapshot: &Snapshot, pod: &ObjectRef, loss: &WorkloadLoss) -> bool {
+    let pod = snapshot.pods.find(pod.namespace.as_deref().unwrap_or_default(), &pod.name);
+    pod.and_then(|pod| workloads::key(snapshot, pod)).is_some_and(|key| loss.of(&key))
 }
 
 /// Takes out of the ways what holds already, and what is for the other drainer to do.

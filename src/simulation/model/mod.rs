@@ -376,6 +376,14 @@ impl<'a> Model<'a> {
         self.controllers.iter().filter(move |controller| controller.workload == workload)
     }
 
+    /// The name of a ReplicaSet, where pods of other revisions of its Deployment are Ready.
+    pub fn revision(&self, controller: ControllerId) -> Option<&str> {
+        let Owner::ReplicaSet { set, .. } = &self.controllers[controller].owner else {
+            return None;
+        };
+        (self.workload_of(controller).ready_before > 0).then_some(&set.metadata.name)
+    }
+
     /// The controller that recreates a pod.
     pub fn controller_of(&self, pod: CandidateId) -> Option<&Controller<'a>> {
         self.candidates[pod].controller.map(|controller| &self.controllers[controller])
@@ -414,7 +422,11 @@ impl<'a> Model<'a> {
                     && self.throttled(candidate.turn)
             }
             DeletionBlocker::JobTracking => webhook && self.throttled(candidate.turn),
-            _ => false,
+            DeletionBlocker::Deletion
+            | DeletionBlocker::Nobody(_)
+            | DeletionBlocker::Unfamiliar(_)
+            | DeletionBlocker::Node
+            | DeletionBlocker::Overdue => false,
         })
     }
 

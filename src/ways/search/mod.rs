@@ -24,7 +24,7 @@ use super::altered::Clusters;
 use super::change::{Change, Name, with, without};
 use super::last;
 use super::problem::{self, Problem, Problems};
-use super::{replicas, tolerations};
+use super::{quorum, replicas, tolerations};
 
 /// So much work at most, as the pods of all clusters that are judged: some hundred drains of a cluster
 /// with 4,000 pods. An answer must not wait for longer, and may not hang on how fast a machine is.
@@ -413,6 +413,7 @@ impl<'a> Search<'a> {
         let back = |(set, more)| problem::of_scaling_back(&document, set, more);
         let sets = changes.iter().filter_map(Change::scaled_set);
         problems.downtime.extend(sets.filter_map(back));
+        problems.downtime.extend(quorum::at_risk(&document, self.clusters.base, &request, changes));
         let first_drain = first.map(|(more, command)| {
             problems.add(more);
             command

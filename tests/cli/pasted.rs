@@ -1,0 +1,70 @@
+//! What a shell does with the commands of a way out when one of them fails.
+#![cfg(unix)]
+
+use std::fs;
+use std::os::unix::fs::PermissionsExt;
+use std::process::Command;
+
+use tempfile::TempDir;
+
+use super::{out, preflight};
+
+/// Runs a script with a kubectl that fails if its arguments match a pattern. Gives whether the script
+/// succeeds, and what it printed; kubectl prints its arguments.
+fn run_failing(script: &str, pattern: &str) -> (bool, String) {
+    let folder = TempDir::new().unwrap();
+    let kubectl = folder.path().join("kubectl");
+    fs::write(
+        &kubectl,
+        format!("#!/bin/sh\necho \"$*\"\ncase \"$*\" in {pattern}) exit 1;; esac\n"),
+    )
+    .unwrap();
+    fs::set_permissions(&kubectl, fs::Permissions::from_mode(0o755)).unwrap();
+    let output =
+        Command::new("/bin/sh").args(["-c", script]).env("PATH", folder.path()).output().unwrap();
+    (output.status.success(), out(&output))
+}
+
+#[test]
+fn a_script_stops_and_puts_back_if_a_node_before_the_last_does_not_drain() {
+    let asked = ["cp-1", "cp-2", "--one-by-one", "-o", "sh", "--complete", "-f"];
+    let script = out(&preflight(&[&asked[..], &["examples/two-kueue-replicas.yaml"]].concat()));
+    let (succeeds, said) = run_failing(&script, "'drain cp-1'*");
+    assert!(!succeeds && !said.contains("Drained") && !said.contains("drain cp-2"), "{said}");
+    let (_, undone) = said.split_once("drain cp-1").unwrap();
+    assert!(undone.contains("uncordon cp-1") && undone.contains("kueue"), "{said}");
+    let (succeeds, said) = run_failing(&script, "nothing");
+    assert!(succeeds && said.contains("Drained and uncordoned"), "{said}");
+}
+
+#[test]
+fn a_script_names_what_it_assumes_and_keeps_a_cordon_that_was_there() {
+    let asked = ["cp-1", "--with", "kubectl cordon cp-1", "-o", "sh", "--complete", "-f"];
+    let script = out(&preflight(&[&asked[..], &["examples/two-kueue-replicas.yaml"]].concat()));
+    assert!(script.contains("\n# Assumed, and not done here: kubectl cordon cp-1\n"), "{script}");
+    let (succeeds, said) = run_failing(&script, "drain*");
+    assert!(!succeeds && said.contains("--replicas=2") && !said.contains("uncordon"), "{said}");
+}
+
+#[test]
+fn nodes_that_are_drained_in_turn_are_not_uncordoned_again() {
+    let file = "examples/high-availability.yaml";
+    let page = out(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file]));
+    assert!(page.contains("Work on each node before its uncordon"), "{page}");
+    assert!(!page.contains("After the work"), "{page}");
+}
+
+#[test]
+fn a_pasted_drain_does_not_run_after_its_dry_run_has_failed() {
+    const WEBHOOK: &str = "{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, \
+        metadata: {name: judge}, webhooks: [{name: judge.example.org, clientConfig: {url: 'https://judge.example.org'}, \
+        rules: [{operations: [CREATE], apiGroups: [''], apiVersions: [v1], resources: [pods/eviction]}]}]}";
+    let folder = TempDir::new().unwrap();
+    let webhook = folder.path().join("webhook.yaml");
+    fs::write(&webhook, WEBHOOK).unwrap();
+    let files = ["-f", "examples/high-availability.yaml", "-f", webhook.to_str().unwrap()];
+    let page = out(&preflight(&[&["cp-1", "--complete"], &files[..]].concat()));
+    let block = page.split("\n\n").find(|block| block.contains("--dry-run=server")).unwrap();
+    assert_eq!(run_failing(block, "*--dry-run*").1.lines().count(), 1, "{block}");
+    assert_eq!(run_failing(block, "nothing").1.lines().count(), 2, "{block}");
+}

@@ -1,0 +1,18 @@
+# Pods that Karpenter does not evict.
+nodes: [n1, n2, n3]
+run:
+  app/solo: {on: [n1], pod: {metadata: {annotations: {karpenter.sh/do-not-disrupt: "true"}}}}
+  app/pair: {on: [n2, n3], pod: {metadata: {annotations: {karpenter.sh/do-not-disrupt: "true"}}}}
+cases:
+  to delete the only pod is an outage:
+    ask: [n1, --by, karpenter]
+    verdict: unsafe
+    outcome: hangs
+    exit: 1
+    document: {/ways/0/downtime/1: deployment solo (app) has no Ready pod until a replacement is Ready}
+  the replicas of one workload are not all deleted:
+    ask: [drain-plan, n2, n3, --by, karpenter]
+    verdict: unsafe
+    outcome: hangs
+    exit: 1
+    document: {/ways: [], /noWayOut: ["pair: its replacements hold up the next node, too. Change its pod template first"]}
