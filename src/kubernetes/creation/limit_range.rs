@@ -95,7 +95,11 @@ fn refusals(item: &LimitRangeItem, spec: &PodSpec) -> Result<Vec<String>, Quanti
     match item.kind.as_str() {
         "Container" => {
             for Container { resources, .. } in spec.containers.iter().chain(&spec.init_containers) {
-                bounds(item, &read(&resources.requests)?, &read(&resources.limits)?, &mut refused)?;
+                let (requests, limits) = (read(&resources.requests)?, read(&resources.limits)?);
+                bounds(item, &requests, &limits, &mut refused)?;
+                if refused.is_empty() {
+                    refused.extend(above_limits(&requests, &limits));
+                }
             }
         }
         "Pod" => bounds(item, &requests(spec, false)?, &limits(spec, false)?, &mut refused)?,
@@ -103,6 +107,17 @@ fn refusals(item: &LimitRangeItem, spec: &PodSpec) -> Result<Vec<String>, Quanti
     }
     refused.dedup();
     Ok(refused)
+}
+
+/// A default limit may be less than the container's own request, which is invalid
+/// (`pkg/apis/core/validation/validation.go`, validateResourceRequirements).
+fn above_limits<'a>(requests: &'a Amounts, limits: &'a Amounts) -> impl Iterator<Item = String> {
+    requests.iter().filter_map(|(name, request)| {
+        let limit = limits.get(name).filter(|limit| *limit < request)?;
+        Some(format!(
+            "its {name} request of {request} is above the default limit of {limit} of a LimitRange"
+        ))
+    })
 }
 
 fn bounds(
