@@ -1,5 +1,7 @@
 //! The pods on the drained nodes, and those that replacements may preempt.
 
+use jiff::Timestamp;
+
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::{Scope, Snapshot};
@@ -127,12 +129,9 @@ impl<'a> Evicted<'a> {
 
     /// Whether a pod should have ended by now.
     pub(super) fn is_overdue(&self, pod: &Pod) -> bool {
-        match (pod.metadata.deletion_timestamp.get(), self.snapshot.observed_at) {
-            (Some(end), Some(now)) => now > end,
-            // Files without a capture time do not tell.
-            (end, None) => end.is_some(),
-            (None, _) => false,
-        }
+        // Files without a capture time were captured by now at the latest.
+        let now = || self.snapshot.observed_at.unwrap_or_else(Timestamp::now);
+        pod.metadata.deletion_timestamp.get().is_some_and(|end| now() > end)
     }
 
     /// The names of candidates.
