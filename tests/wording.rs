@@ -57,13 +57,12 @@ fn docs_and_explanations_use_the_words_of_kubernetes() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// Every so many of the recorded clusters.
-fn recorded(step: usize) -> impl Iterator<Item = String> {
+fn recorded() -> impl Iterator<Item = String> {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/clusters/recorded");
     let files = fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
     let mut files: Vec<_> = files.filter(|file| file.extension().unwrap() == "yaml").collect();
     files.sort();
-    files.into_iter().step_by(step).map(|file| file.to_str().unwrap().to_owned())
+    files.into_iter().map(|file| file.to_str().unwrap().to_owned())
 }
 
 /// The changes that `verify` advises, beside those that belong into Helm values.
@@ -89,13 +88,17 @@ fn advised(file: &str, with: &BTreeSet<String>) -> BTreeSet<String> {
 #[test]
 fn what_verify_advises_leaves_nothing_to_advise() {
     let (mut wrong, mut tried) = (Vec::new(), 0);
-    for file in recorded(3) {
+    for file in recorded() {
         let first = advised(&file, &BTreeSet::new());
         if first.is_empty() {
             continue;
         }
         tried += 1;
-        let left: Vec<String> = advised(&file, &first).difference(&first).cloned().collect();
+        let mut left: Vec<String> = advised(&file, &first).difference(&first).cloned().collect();
+        // Only more than one replica can have a PDB.
+        if first.iter().any(|command| command.starts_with("kubectl scale ")) {
+            left.retain(|command| !command.starts_with("kubectl create poddisruptionbudget "));
+        }
         if !left.is_empty() {
             wrong.push(format!("{file}: {first:?}, then {left:?}"));
         }

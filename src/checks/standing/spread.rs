@@ -85,13 +85,21 @@ pub fn share_node(facts: &Facts<'_>) -> Vec<Finding> {
             remedy("give the cluster another node that takes them", None, None)
         } else {
             item.otherwise = Vec::from_iter(constrain(facts, workload));
-            item.otherwise
-                .push(uncordon(facts, workload).unwrap_or_else(|| by_hand(facts, workload, node)));
-            move_one(facts, workload, pods)
+            let moved = move_one(facts, workload, pods);
+            let uncordon = uncordon(facts, workload).map(|uncordon| then_move(uncordon, &moved));
+            item.otherwise.push(uncordon.unwrap_or_else(|| by_hand(facts, workload, node)));
+            moved
         };
         found.push(item);
     }
     found
+}
+
+/// An uncordon alone moves no pod that runs.
+fn then_move(uncordon: Remedy, moved: &Remedy) -> Remedy {
+    let both = uncordon.command.as_ref().zip(moved.command.as_ref());
+    let command = both.map(|(uncordon, delete)| format!("{uncordon} && {delete}"));
+    remedy(format!("{}, then delete one:", uncordon.alone()), command, None)
 }
 
 /// What is left if no command moves a replica off its node.

@@ -9,6 +9,7 @@ use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors;
+use crate::text::arguments;
 
 use super::edit::{Edit, both_thresholds, existing, merge};
 use super::manifest;
@@ -155,14 +156,20 @@ struct Words {
 /// drain.
 pub fn lines(text: &str) -> Vec<String> {
     let joined = text.replace("\\\n", " ");
-    let lines = joined.lines().map(|line| line.trim().trim_start_matches("$ ").to_owned());
-    let mut lines: Vec<String> =
-        lines.filter(|line| !line.is_empty() && !line.starts_with('#')).collect();
+    let lines = joined.lines().map(|line| line.trim().trim_start_matches("$ "));
+    let mut lines = Vec::from_iter(lines.filter(|line| !line.starts_with('#')).flat_map(chained));
     if let Some(drain) = lines.iter().position(|line| line.contains(" drain ")).filter(|at| *at > 0)
     {
         lines.truncate(drain);
     }
     lines
+}
+
+/// The commands of a line, between its `&&`.
+fn chained(line: &str) -> Vec<String> {
+    let words = arguments(line);
+    let commands = words.split(|word| *word == "&&").filter(|command| !command.is_empty());
+    commands.map(|command| command.join(" ")).collect()
 }
 
 /// Whether a command makes a change that may help or not. A node is uncordoned after its maintenance
