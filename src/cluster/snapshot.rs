@@ -525,10 +525,19 @@ pub struct Snapshot {
     pub objects: Listings,
     /// What is supposed of kinds that were not read.
     pub assumed: Vec<Assumed>,
-    /// Namespace and name of the Jobs that were not read, and that only their pods tell of.
-    pub assumed_jobs: BTreeSet<(String, String)>,
+    /// Kind, namespace and name of the Jobs and StatefulSets that only their pods tell of.
+    pub inferred: BTreeSet<(Kind, String, String)>,
+    /// Whether some of what admits pods, such as quotas, was not read.
+    pub admission_assumed: bool,
     /// What the API server answered when it was asked to try the drain.
     pub answers: Arc<Answers>,
+}
+
+impl Snapshot {
+    /// Whether a Job or a StatefulSet was not read, but made up from its pods.
+    pub fn is_inferred(&self, kind: Kind, namespace: &str, name: &str) -> bool {
+        self.inferred.contains(&(kind, namespace.to_owned(), name.to_owned()))
+    }
 }
 
 impl std::ops::Deref for Snapshot {

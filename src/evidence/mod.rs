@@ -69,6 +69,7 @@ pub fn assume(snapshot: &mut Snapshot) {
         missing(snapshot, **kind).is_some_and(|missing| missing.reason == Reason::Forbidden)
     };
     admission.extend(RARE_ADMISSION.iter().filter(refused));
+    snapshot.admission_assumed |= !admission.is_empty();
     admission::from_pods(snapshot);
     note(snapshot, &admission, "admission accepts the new pods as it accepted the running ones");
     let calls = unread(snapshot, CALLS);

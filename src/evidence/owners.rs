@@ -6,14 +6,14 @@ use jiff::Timestamp;
 
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{
-    DaemonSet, DaemonSetSpec, DaemonSetStatus, Deployment, DeploymentSpec, Job, JobSpec,
-    LabelSelector, Meta, ObjectMeta, OwnerReference, Pod, PodTemplate, ReplicaSet, ReplicaSetSpec,
-    StatefulSet, StatefulSetOrdinals, StatefulSetSpec, StatefulSetStatus, StringMap, TemplateMeta,
-    VolumeClaimTemplate, WorkloadStatus,
+    DaemonSet, DaemonSetSpec, DaemonSetStatus, Deployment, DeploymentSpec, IntOrPercent, Job,
+    JobSpec, LabelSelector, Meta, ObjectMeta, OwnerReference, Pod, PodTemplate, ReplicaSet,
+    ReplicaSetSpec, StatefulSet, StatefulSetOrdinals, StatefulSetSpec, StatefulSetStatus,
+    StringMap, TemplateMeta, VolumeClaimTemplate, WorkloadStatus,
 };
-use crate::cluster::pods::Pods;
-use crate::cluster::snapshot::{Assumed, Scope, Snapshot};
-use crate::kubernetes::workloads::{self, stateful_set};
+use crate::cluster::snapshot::{Scope, Snapshot};
+use crate::kubernetes::eviction;
+use crate::kubernetes::workloads::{self, replica_set, stateful_set};
 
 /// The label by which a Deployment tells the pods of its ReplicaSets.
 const HASH: &str = "pod-template-hash";
@@ -47,9 +47,12 @@ pub(super) fn from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
     for ((kind, _, name), pods) in &owned {
         made.add(snapshot, *kind, name, pods);
     }
+    let inferred =
+        owned.into_keys().filter(|(kind, ..)| matches!(kind, Kind::Job | Kind::StatefulSet));
+    let inferred = Vec::from_iter(inferred);
     let sets = made.replica_sets.iter().chain(snapshot.replica_sets.seen());
     let deployments = match unread.contains(&Kind::Deployment) {
-        true => deployments(sets, &snapshot.pods.seen()),
+        true => deployments(sets, snapshot),
         false => Vec::new(),
     };
     let known = |namespace: &str| snapshot.deployments.in_namespace(namespace).is_ok();
@@ -57,21 +60,13 @@ pub(super) fn from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
         .into_iter()
         .filter(|deployment| !known(&deployment.metadata.namespace))
         .collect();
-    for set in made.stateful_sets.iter().filter(|set| stateful_set::rolls(set)) {
-        snapshot.assumed.push(Assumed {
-            what: format!("StatefulSet {} gives new pods its newer revision", set.metadata.name),
-            why: format!("not read: {}", Kind::StatefulSet.resource()),
-            given: false,
-        });
-    }
+    snapshot.inferred.extend(inferred);
     made.replica_sets.into_iter().for_each(|set| snapshot.objects.replica_sets.insert(set));
     made.controllers
         .into_iter()
         .for_each(|set| snapshot.objects.replication_controllers.insert(set));
     made.stateful_sets.into_iter().for_each(|set| snapshot.objects.stateful_sets.insert(set));
     made.daemon_sets.into_iter().for_each(|set| snapshot.objects.daemon_sets.insert(set));
-    let jobs = made.jobs.iter().map(|job| &job.metadata);
-    snapshot.assumed_jobs.extend(jobs.map(|job| (job.namespace.to_string(), job.name.clone())));
     made.jobs.into_iter().for_each(|job| snapshot.objects.jobs.insert(job));
     deployments.into_iter().for_each(|deployment| snapshot.objects.deployments.insert(deployment));
     snapshot.objects.settle();
@@ -98,9 +93,12 @@ impl Made {
         let template = template(first);
         match kind {
             Kind::ReplicaSet | Kind::ReplicationController => {
+                let deployment = deployment_of(snapshot, first, name);
+                let deployment = deployment.map(|name| reference("apps/v1", "Deployment", &name));
                 let set = ReplicaSet {
-                    metadata: meta(first, name, deployment_of(snapshot, first, name).as_deref()),
+                    metadata: meta(first, name, deployment.or_else(|| rollout_of(first, name))),
                     spec: ReplicaSetSpec { replicas: Some(count), template },
+                    ..ReplicaSet::default()
                 };
                 match kind {
                     Kind::ReplicaSet => self.replica_sets.push(set),
@@ -127,7 +125,10 @@ impl Made {
 }
 
 /// The Deployments that ReplicaSets name: each wants as many pods as its sets do.
-fn deployments<'a>(sets: impl Iterator<Item = &'a ReplicaSet>, pods: &Pods<'_>) -> Vec<Deployment> {
+fn deployments<'a>(
+    sets: impl Iterator<Item = &'a ReplicaSet>,
+    snapshot: &Snapshot,
+) -> Vec<Deployment> {
     let mut found: BTreeMap<(String, String), Vec<&ReplicaSet>> = BTreeMap::new();
     for set in sets.filter(|set| set.spec.replicas.unwrap_or(1) > 0) {
         if let Some(owner) = set.metadata.controller().filter(|owner| owner.kind == "Deployment") {
@@ -136,12 +137,14 @@ fn deployments<'a>(sets: impl Iterator<Item = &'a ReplicaSet>, pods: &Pods<'_>) 
         }
     }
     let of = |((namespace, name), sets): ((String, String), Vec<&ReplicaSet>)| {
-        let wanted = sets.iter().map(|set| set.spec.replicas.unwrap_or(1)).sum();
+        let pods = snapshot.pods.seen_in(&namespace);
+        let all = sets.iter().map(|set| set.spec.replicas.unwrap_or(1)).sum();
+        let wanted =
+            if sets.len() > 1 { expected(snapshot, &namespace, &sets).unwrap_or(all) } else { all };
         let labels = without(&sets[0].spec.template.metadata.labels, &[HASH]);
         let own = |pod: &&Pod| {
             let owner = pod.metadata.controller();
-            pod.metadata.namespace == namespace
-                && pod.ready()
+            pod.ready()
                 && owner.is_some_and(|owner| sets.iter().any(|set| set.metadata.name == owner.name))
         };
         Deployment {
@@ -164,13 +167,44 @@ fn deployments<'a>(sets: impl Iterator<Item = &'a ReplicaSet>, pods: &Pods<'_>) 
                 ..DeploymentSpec::default()
             },
             status: WorkloadStatus {
-                replicas: wanted,
+                replicas: all,
                 ready_replicas: i64::try_from(pods.iter().filter(own).count()).unwrap_or(i64::MAX),
                 ..WorkloadStatus::default()
             },
         }
     };
     found.into_iter().map(of).collect()
+}
+
+/// How many pods a Deployment wants whose ReplicaSets run more during its rollout. A PDB over its pods
+/// alone has counted them, unless it names a whole number that must stay
+/// (`pkg/controller/disruption/disruption.go`, getExpectedPodCount).
+fn expected(snapshot: &Snapshot, namespace: &str, sets: &[&ReplicaSet]) -> Option<i64> {
+    let own = |pod: &Pod| {
+        let owner = pod.metadata.controller();
+        owner.is_some_and(|owner| sets.iter().any(|set| set.metadata.name == owner.name))
+    };
+    let budget = snapshot.budgets.seen_in(namespace).iter().find(|budget| {
+        let pods = snapshot.pods.seen_in(namespace);
+        let mut under = pods
+            .filter(|pod| replica_set::active(pod) && eviction::selects(budget, pod))
+            .peekable();
+        !matches!(budget.spec.min_available, Some(IntOrPercent::Int(_)))
+            && under.peek().is_some()
+            && under.all(own)
+    })?;
+    Some(budget.status.expected_pods).filter(|expected| *expected > 0)
+}
+
+/// The Argo Rollout that a pod's ReplicaSet is called after (argoproj/argo-rollouts: `rollout/sync.go`).
+fn rollout_of(pod: &Pod, set: &str) -> Option<OwnerReference> {
+    let hash = pod.metadata.labels.text("rollouts-pod-template-hash")?;
+    Some(reference("argoproj.io/v1alpha1", "Rollout", set.strip_suffix(hash)?.strip_suffix('-')?))
+}
+
+fn reference(api_version: &str, kind: &str, name: &str) -> OwnerReference {
+    let [api_version, kind, name] = [api_version, kind, name].map(str::to_owned);
+    OwnerReference { api_version, kind, name, uid: String::new(), controller: true }
 }
 
 /// The Deployment of a pod's ReplicaSet: one that was read, else the one that the set is called
@@ -246,19 +280,12 @@ fn stateful(name: &str, pods: &[&Pod], first: &Pod, mut template: PodTemplate) -
     }
 }
 
-fn meta(pod: &Pod, name: &str, deployment: Option<&str>) -> Meta {
-    let owner = |name: &str| OwnerReference {
-        api_version: "apps/v1".to_owned(),
-        kind: "Deployment".to_owned(),
-        name: name.to_owned(),
-        uid: String::new(),
-        controller: true,
-    };
+fn meta(pod: &Pod, name: &str, owner: Option<OwnerReference>) -> Meta {
     Meta::from(ObjectMeta {
         name: name.to_owned(),
         namespace: pod.metadata.namespace.clone(),
         labels: without(&pod.metadata.labels, &OWN).into(),
-        owner_references: deployment.map(owner).into_iter().collect::<Vec<_>>().into(),
+        owner_references: Vec::from_iter(owner).into(),
         ..ObjectMeta::default()
     })
 }

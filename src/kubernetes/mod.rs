@@ -11,6 +11,7 @@ pub mod disruption;
 pub mod drain;
 pub mod endpoints;
 pub mod eviction;
+pub mod host_paths;
 pub mod host_ports;
 pub mod leases;
 pub mod preemption;

@@ -1,7 +1,7 @@
 //! Readiness gates: a pod is Ready only once somebody has set a condition of it
 //! (`pkg/kubelet/status/generate.go`, GeneratePodReadyCondition).
 
-use crate::cluster::objects::{Deployment, PodSpec};
+use crate::cluster::objects::{Deployment, Pod, PodSpec};
 use crate::cluster::snapshot::Snapshot;
 
 /// What the condition of a gate begins with, and the Deployment of the controller that sets it
@@ -39,6 +39,25 @@ pub fn gate_without_setter(snapshot: &Snapshot, spec: &PodSpec) -> Option<NeverR
             broken: first.name.clone(),
             namespace: first.namespace.to_string(),
         })
+    })
+}
+
+/// Why a new pod does not start: the kubelet cannot configure the containers of another pod of its
+/// template, as a Secret or ConfigMap is missing, say. That is so on every node, and the pods that
+/// run were started before (`pkg/kubelet/kuberuntime/kuberuntime_container.go`, startContainer).
+pub fn unconfigurable<'p>(mut of_template: impl Iterator<Item = &'p Pod>) -> Option<NeverReady> {
+    const REASON: &str = "CreateContainerConfigError";
+    let pod = of_template.find(|pod| {
+        let statuses =
+            pod.status.container_statuses.iter().chain(pod.status.init_container_statuses.iter());
+        let mut waiting = statuses.filter_map(|status| status.state.waiting.as_ref());
+        !pod.metadata.terminating() && waiting.any(|waiting| waiting.reason == REASON)
+    })?;
+    let (namespace, name) = pod.key();
+    Some(NeverReady {
+        reason: format!("it has the template of {name}, which is in {REASON}"),
+        broken: format!("the configuration of {name}"),
+        namespace: namespace.to_owned(),
     })
 }
 

@@ -95,6 +95,10 @@ impl Downtime {
             Span { least: 0, .. } if loss.gated => {
                 (Length::UntilUncordoned, "until Kueue admits a replacement".to_owned())
             }
+            Span { least: 0, most: 1.. } if loss.always_down && loss.after_uncordon.least == 0 => (
+                Length::UntilUncordoned,
+                "until a replacement is Ready, at worst permanently".to_owned(),
+            ),
             Span { least: 0, .. } if loss.after_uncordon.least == 0 => {
                 (Length::UntilUncordoned, format!("{until_back}, or even longer"))
             }

@@ -160,7 +160,9 @@ pub fn cost(doc: &DrainPreflight, worst: &Finding) -> Option<String> {
     let all = of_first_line(doc, worst);
     let names = Vec::from_iter(all.iter().map(|loss| loss.name.clone()));
     let names = some_in_words(&names, words::NAMED);
-    if worst.code == Code::SingleReplica && !comes_back(doc, worst) {
+    let recreated =
+        |loss: &&WorkloadLoss| matches!(&*loss.kind, "Deployment" | "StatefulSet" | "ReplicaSet");
+    if worst.code == Code::SingleReplica && !comes_back(doc, worst) && !all.iter().all(recreated) {
         return Some(format!("{names} lose their only pods, which may not be recreated."));
     }
     let down =

@@ -165,11 +165,15 @@ impl Writer<'_> {
             if checks::autoscaler(self.snapshot, workload).is_none() {
                 for (group, number) in [(&mut more, desired + added), (&mut as_before, desired)] {
                     let key = (workload.namespace.clone(), number);
-                    group.entry(key).or_default().push(workload.reference());
+                    let scaled = replicas::scaled_through(self.snapshot, workload);
+                    group
+                        .entry(key)
+                        .or_default()
+                        .push(scaled.as_ref().unwrap_or(workload).reference());
                 }
             }
         }
-        let kinds = ["Deployment", "StatefulSet", "ReplicaSet"];
+        let kinds = ["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"];
         let gaining = self.judged.ready.iter();
         for (workload, number) in gaining.filter(|(key, _)| kinds.contains(&key.kind.as_str())) {
             let key = (workload.namespace.clone(), *number);

@@ -4,8 +4,10 @@ use crate::checks;
 use crate::cluster::answers::Replacement;
 use crate::cluster::objects::{Pod, PodStatus, PodTemplate, RELEASE, StatefulSet};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::creation::last_attempt;
 use crate::kubernetes::creation::quota::{self, Charge, Quota};
-use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
+use crate::kubernetes::host_paths;
+use crate::kubernetes::workloads::{self, Owner, WorkloadKey, stateful_set};
 use crate::operators;
 use crate::simulation::before::{Before, Made};
 use crate::simulation::model::next_spec;
@@ -19,6 +21,9 @@ pub fn desired(snapshot: &Snapshot, key: &WorkloadKey) -> Option<i64> {
         "Deployment" => snapshot.deployments.find(namespace, name)?.spec.replicas,
         "StatefulSet" => snapshot.stateful_sets.find(namespace, name)?.spec.replicas,
         "ReplicaSet" => snapshot.replica_sets.find(namespace, name)?.spec.replicas,
+        "ReplicationController" => {
+            snapshot.replication_controllers.find(namespace, name)?.spec.replicas
+        }
         _ => return None,
     };
     Some(replicas.unwrap_or(1))
@@ -30,6 +35,9 @@ pub fn template<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Option<&'a Pod
     match key.kind.as_str() {
         "Deployment" => Some(&snapshot.deployments.find(namespace, name)?.spec.template),
         "ReplicaSet" => Some(&snapshot.replica_sets.find(namespace, name)?.spec.template),
+        "ReplicationController" => {
+            Some(&snapshot.replication_controllers.find(namespace, name)?.spec.template)
+        }
         "StatefulSet" => Some(&snapshot.stateful_sets.find(namespace, name)?.spec.template),
         "Job" => Some(&snapshot.jobs.find(namespace, name)?.spec.template),
         _ => None,
@@ -69,6 +77,7 @@ pub fn scale(
         return Err("it creates pods in order, and one of them is not Ready".to_owned());
     }
     set_by_another(snapshot, key, stateful_set.as_ref())?;
+    scaled_through(snapshot, key)?;
     if let Some(owner) = checks::autoscaler(snapshot, key).and_then(|it| it.metadata.controller()) {
         return Err(format!("{} {} sets the limits of its autoscaler", owner.kind, owner.name));
     }
@@ -81,6 +90,11 @@ pub fn scale(
         {
             return Err(admitted::rejection(&denied.message));
         }
+    }
+    if let Owner::ReplicaSet { set, .. } = workloads::owner(snapshot, model)
+        && last_attempt::obstacle(snapshot, set).is_some()
+    {
+        return Err("its last new pod was rejected".to_owned());
     }
     let next = another(snapshot, model, String::new());
     within_quotas(snapshot, key, &next, more)?;
@@ -99,7 +113,7 @@ pub fn scale(
 /// may not run on two nodes.
 fn data_of_its_own(model: &Pod, stateful_set: Option<&StatefulSet>) -> Result<(), String> {
     let on_its_disk = model.spec.volumes.iter().any(|volume| volume.empty_dir.is_some())
-        || stateful_set::data_directory(model).is_some();
+        || host_paths::data_directory(model).is_some();
     let claims_own = |set: &StatefulSet| !set.spec.volume_claim_templates.is_empty();
     if stateful_set.is_some_and(|set| claims_own(set) || on_its_disk) {
         return Err("each replica has data of its own, so another one cannot replace it".into());
@@ -133,6 +147,26 @@ pub fn set_by_another(
         return Err("OpenShift's cluster version operator sets its replicas".to_owned());
     }
     Ok(())
+}
+
+/// What `kubectl scale` has to name for a workload: of the ReplicaSet of an Argo Rollout, the Rollout.
+///
+/// # Errors
+/// Its owner writes the number back, and does not just pass its own on.
+pub fn scaled_through(snapshot: &Snapshot, key: &WorkloadKey) -> Result<WorkloadKey, String> {
+    let set =
+        snapshot.replica_sets.find(&key.namespace, &key.name).filter(|_| key.kind == "ReplicaSet");
+    let Some(owner) = set.and_then(|set| set.metadata.controller()) else { return Ok(key.clone()) };
+    let above = WorkloadKey { kind: owner.kind.clone(), name: owner.name.clone(), ..key.clone() };
+    let sets = snapshot.replica_sets.seen_in(&key.namespace).iter();
+    let running =
+        sets.filter(|set| set.metadata.controller() == Some(owner) && set.spec.replicas != Some(0));
+    let passes_on = (owner.group(), owner.kind.as_str()) == ("argoproj.io", "Rollout")
+        && running.count() == 1
+        && checks::autoscaler(snapshot, &above).is_none();
+    passes_on
+        .then_some(above)
+        .ok_or_else(|| format!("{} {} sets its replicas", owner.kind, owner.name))
 }
 
 pub fn within_quotas(
@@ -174,6 +208,13 @@ fn raise(
         let mut set = set.ok_or("it was not read")?;
         set.spec.replicas = Some(replicas);
         snapshot.objects.stateful_sets.exchange(vec![set]);
+        return Ok(());
+    }
+    if key.kind == "ReplicationController" {
+        let set = snapshot.replication_controllers.find(namespace, name).cloned();
+        let mut set = set.ok_or("it was not read")?;
+        set.spec.replicas = Some(replicas);
+        snapshot.objects.replication_controllers.exchange(vec![set]);
         return Ok(());
     }
     if key.kind == "Deployment" {

@@ -1,5 +1,5 @@
 # What pods tell of controllers that were not captured.
-nodes: [n1, n2, n3, n4, n5]
+nodes: [n1, n2, n3, n4, n5, n6, n7]
 namespaces: [app]
 cases:
   a Terminating pod is no replica:
@@ -9,10 +9,19 @@ cases:
     outcome: finishes
     exit: 1
     document: {/ways/0/after/1: kubectl scale deployment/web -n app --replicas=1}
-  a pod of a StatefulSet comes back with the revision that is not Ready:
-    {ask: [n2], without: [ReplicaSet, Deployment, StatefulSet, Job], verdict: unsafe, outcome: finishes, exit: 1, findings: [replica-never-ready]}
+  a pod of a StatefulSet may come back with the revision that is not Ready:
+    {ask: [n2], without: [ReplicaSet, Deployment, StatefulSet, Job], verdict: at-risk, outcome: finishes, exit: 1, findings: [replica-never-ready: at-risk]}
   the newer revision is the one that started later, whatever its ordinal:
-    {ask: [n3], without: [ReplicaSet, Deployment, StatefulSet, Job], verdict: unsafe, outcome: finishes, exit: 1, findings: [replica-never-ready]}
+    {ask: [n3], without: [ReplicaSet, Deployment, StatefulSet, Job], verdict: at-risk, outcome: finishes, exit: 1, findings: [replica-never-ready: at-risk]}
+  the surge pod of a rollout is no replica that a PDB expects:
+    {ask: [n6], without: [ReplicaSet, Deployment, StatefulSet, Job], verdict: safe, outcome: finishes, exit: 0}
+  the label of its pods tells an Argo Rollout:
+    ask: [n7]
+    without: [ReplicaSet, Deployment, StatefulSet, Job]
+    verdict: at-risk
+    outcome: finishes
+    exit: 1
+    document: {/ways/0/before/1: kubectl scale rollout/shop -n app --replicas=2}
   it is not known whether a Job has a retry left:
     ask: [n4]
     without: [ReplicaSet, Deployment, StatefulSet, Job]
@@ -49,18 +58,54 @@ status: {phase: Running, conditions: [{type: Ready, status: "False"}]}
 ---
 apiVersion: v1
 kind: Pod
-metadata: {name: log-0, namespace: app, labels: {app: log, controller-revision-hash: log-b}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: log, uid: "", controller: true}]}
+metadata: {name: log-0, namespace: app, labels: {app: log, controller-revision-hash: log-a}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: log, uid: "", controller: true}]}
+spec: {nodeName: n3, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: "True"}], startTime: "2026-01-01T00:00:00Z"}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: log-1, namespace: app, labels: {app: log, controller-revision-hash: log-b}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: log, uid: "", controller: true}]}
 spec: {nodeName: n5, containers: [{name: main}]}
 status: {phase: Running, conditions: [{type: Ready, status: "False"}], startTime: "2026-02-01T00:00:00Z"}
 ---
 apiVersion: v1
 kind: Pod
-metadata: {name: log-1, namespace: app, labels: {app: log, controller-revision-hash: log-a}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: log, uid: "", controller: true}]}
-spec: {nodeName: n3, containers: [{name: main}]}
+metadata: {name: log-2, namespace: app, labels: {app: log, controller-revision-hash: log-a}, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: log, uid: "", controller: true}]}
+spec: {nodeName: n5, containers: [{name: main}]}
 status: {phase: Running, conditions: [{type: Ready, status: "True"}], startTime: "2026-01-01T00:00:00Z"}
 ---
 apiVersion: v1
 kind: Pod
 metadata: {name: migrate-x, namespace: app, labels: {app: migrate}, ownerReferences: [{apiVersion: batch/v1, kind: Job, name: migrate, uid: "", controller: true}]}
 spec: {nodeName: n4, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: api-a1-0, namespace: app, labels: {app: api, pod-template-hash: a1}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: api-a1, uid: "", controller: true}]}
+spec: {nodeName: n6, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: api-a1-1, namespace: app, labels: {app: api, pod-template-hash: a1}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: api-a1, uid: "", controller: true}]}
+spec: {nodeName: n5, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: api-b2-0, namespace: app, labels: {app: api, pod-template-hash: b2}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: api-b2, uid: "", controller: true}]}
+spec: {nodeName: n5, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: "False"}]}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: api, namespace: app}
+spec: {maxUnavailable: 1, selector: {matchLabels: {app: api}}}
+status: {currentHealthy: 2, desiredHealthy: 1, expectedPods: 2, disruptionsAllowed: 1}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: shop-c3-0, namespace: app, labels: {app: shop, rollouts-pod-template-hash: c3}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: shop-c3, uid: "", controller: true}]}
+spec: {nodeName: n7, containers: [{name: main}]}
 status: {phase: Running, conditions: [{type: Ready, status: "True"}]}

@@ -73,7 +73,11 @@ fn answered((name, kept, wanted): Capture) -> Result<(), Failed> {
         let (found, full) = (verdict(&answer), State::read(&recording.state).expect.verdict);
         all += 1;
         answered += usize::from(!["unknown", "none"].contains(&found));
-        if found == "safe" && full != "safe" {
+        // No pod shows that a webhook has begun to deny new ones.
+        let assumed = state == "creation-denied-already"
+            && !kept(Kind::ReplicaSet)
+            && crate::assumed(&answer, Kind::ReplicaSet);
+        if found == "safe" && full != "safe" && !assumed {
             problems.push(format!("{state}: safe, with everything it is {full}"));
         }
         if std::env::var_os("VERBOSE").is_some() && found != full {

@@ -12,7 +12,7 @@ use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
 use crate::kubernetes::disruption::{self, Counted, Status};
 use crate::kubernetes::eviction::{self, Answer};
 use crate::kubernetes::scheduling::{self, Incoming};
-use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::workloads::{WorkloadKey, replica_set};
 use crate::operators as operators_of;
 use crate::simulation::ids::{BudgetId, CandidateId};
 use crate::simulation::model::{Budget, Workload};
@@ -27,12 +27,15 @@ pub(super) const CHECKS: &[Check] = &[blocking, overlapping, stale, bypassed];
 /// allow one.
 fn at_best(context: &Context<'_>, index: BudgetId) -> Option<Status> {
     let budget = &context.trace.model.budgets[index];
-    let mut pods: Vec<Counted<'_>> =
-        budget.others.iter().map(|pod| Counted { healthy: true, ..pod.clone() }).collect();
     let model = &context.trace.model;
+    let others = budget.others.iter().filter(|other| {
+        context.snapshot.pods.find(other.namespace, other.name).is_none_or(may_be_healthy)
+    });
+    let mut pods = Vec::from_iter(others.map(|pod| Counted { healthy: true, ..pod.clone() }));
     let waiting = model.waiting.iter().map(|waiting| waiting.pod);
     let waiting = waiting.filter(|pod| eviction::selects(budget.budget, pod));
-    for pod in budget.candidates.iter().map(|id| model.candidates[*id].pod).chain(waiting) {
+    let here = budget.candidates.iter().map(|id| model.candidates[*id].pod);
+    for pod in here.filter(|pod| may_be_healthy(pod)).chain(waiting) {
         pods.push(Counted {
             namespace: &pod.metadata.namespace,
             name: &pod.metadata.name,
@@ -41,6 +44,13 @@ fn at_best(context: &Context<'_>, index: BudgetId) -> Option<Status> {
         });
     }
     disruption::status(context.snapshot, budget.budget, &pods).ok()
+}
+
+/// A ReplicaSet has replaced a pod that is ending already, or wants it no longer. Others replace it
+/// once it is gone.
+fn may_be_healthy(pod: &Pod) -> bool {
+    replica_set::active(pod)
+        || pod.metadata.controller().is_some_and(|owner| owner.kind != "ReplicaSet")
 }
 
 /// Budgets that refuse an eviction for ever.
@@ -98,8 +108,10 @@ fn blocking_budget(context: &Context<'_>, index: BudgetId, entry: &Budget<'_>) -
         "blocks the next eviction unless a replacement becomes Ready"
     } else if untouched {
         "allows no eviction until more of its pods are Ready"
-    } else if replacement_waits(end, entry) {
+    } else if has_replacement(end, entry, Progress::waits) {
         "allows no further eviction. The replacement fits on no other node"
+    } else if has_replacement(end, entry, |progress| progress == Progress::NotCreated) {
+        "allows no further eviction. The replacement is not created"
     } else {
         "allows no further eviction. The replacement does not become Ready"
     };
@@ -156,10 +168,10 @@ fn refusal_consequence(context: &Context<'_>, node: &str, pods: &[String]) -> St
     )
 }
 
-/// Whether a replacement under the budget waits for a node.
-fn replacement_waits(end: &State<'_>, budget: &Budget<'_>) -> bool {
+/// Whether a replacement under the budget has come so far.
+fn has_replacement(end: &State<'_>, budget: &Budget<'_>, is: fn(Progress) -> bool) -> bool {
     end.replacements.iter().any(|replacement| {
-        budget.controllers.contains(&replacement.controller) && replacement.progress.waits()
+        budget.controllers.contains(&replacement.controller) && is(replacement.progress)
     })
 }
 

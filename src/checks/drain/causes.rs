@@ -2,6 +2,7 @@
 //! severity of its loss.
 
 use crate::checks::listed;
+use crate::cluster::kinds::Kind;
 use crate::findings::codes::Code;
 use crate::findings::finding::{Certainty, Remedy, Severity};
 use crate::kubernetes::workloads::WorkloadKey;
@@ -280,14 +281,16 @@ fn by_untried_template(
                 && !end.becomes_ready(&trace.model, replacement.controller)
         })
     });
+    let outcomes = happens(untried)?;
+    let why = match context.snapshot.is_inferred(Kind::StatefulSet, &key.namespace, &key.name) {
+        true => "its newer revision has no Ready pod",
+        false => "no pod has run its new template yet",
+    };
     Some(Applies {
         code: Code::ReplicaNeverReady,
-        outcomes: happens(untried)?,
+        outcomes,
         own: Severity::AtRisk,
-        message: format!(
-            "the replacement of {} may not become Ready: no pod has run its new template yet",
-            key.name
-        ),
+        message: format!("the replacement of {} may not become Ready: {why}", key.name),
         evidence: vec!["a StatefulSet's pod that is deleted takes part in its rollout".to_owned()],
         remedy: Remedy::new(
             "check that the new template works, or undo the rollout, before you drain:",

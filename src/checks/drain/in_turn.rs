@@ -7,7 +7,7 @@ use crate::cluster::objects::{Deployment, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::kubectl::Kubectl;
 use crate::gpustack::models;
-use crate::kubernetes::workloads::{WorkloadKey, stateful_set};
+use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
 use crate::operators::{self, Recreation};
 use crate::report::document::{Action, EvictionRow, WorkloadLoss};
 use crate::simulation::before::Before;
@@ -188,12 +188,7 @@ fn ready_of_some(cluster: &Before<'_>, drained: &[String], workload: &WorkloadKe
 /// with a Ready replacement then, and so has to wait for that.
 fn recovers(pod: &Pod, drained: &[String], siblings: &[&Pod]) -> bool {
     pod.node().is_some_and(|node| drained.iter().any(|name| name == node))
-        && siblings.iter().any(|other| other.ready() && same_template(pod, other))
-}
-
-fn same_template(one: &Pod, other: &Pod) -> bool {
-    one.metadata.controller() == other.metadata.controller()
-        && stateful_set::revision(one) == stateful_set::revision(other)
+        && siblings.iter().any(|other| other.ready() && workloads::same_template(pod, other))
 }
 
 #[cfg(test)]

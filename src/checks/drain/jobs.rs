@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::checks::{count, finding, graded, listed, object};
+use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Job;
 use crate::findings::codes::Code;
 use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
@@ -58,7 +59,7 @@ fn interrupted(
         told(job, &names, fails, controller.why_none.as_ref(), ignored);
     let meta = &job.metadata;
     let mut evidence = evidence(job);
-    if context.snapshot.assumed_jobs.contains(&(meta.namespace.to_string(), meta.name.clone())) {
+    if context.snapshot.is_inferred(Kind::Job, &meta.namespace, &meta.name) {
         message = format!(
             "Job {} loses {names}. It starts over, or fails if it has no retry left",
             meta.name

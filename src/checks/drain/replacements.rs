@@ -239,7 +239,7 @@ pub(super) fn not_created(
         remedy: match (repaired, raised) {
             (Some(repair), _) => repair,
             (None, Some((name, command))) => {
-                Remedy::new(format!("raise quota {name}, then check again:")).command(command)
+                Remedy::first(format!("raise quota {name}:")).command(command)
             }
             (None, None) if reasons == [OUT_OF_ORDER] => Remedy::new(format!(
                 "get all pods of {} Ready before you drain, then check again",
@@ -253,15 +253,17 @@ pub(super) fn not_created(
                 "-o",
                 "wide",
             ])),
-            (None, None) => Remedy::new("fix that cause before you drain, then check again")
-                .command(context.kubectl.line([
-                    "get",
-                    "events",
-                    "-n",
-                    &entry.key.namespace,
-                    "-o",
-                    "wide",
-                ])),
+            (None, None) => {
+                Remedy::first(format!("repair what rejects new pods of {}", entry.key.name))
+                    .command(context.kubectl.line([
+                        "get",
+                        "events",
+                        "-n",
+                        &entry.key.namespace,
+                        "-o",
+                        "wide",
+                    ]))
+            }
         },
         evidence: reasons,
     }

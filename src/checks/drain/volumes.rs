@@ -8,8 +8,8 @@ use crate::cluster::objects::{PersistentVolume, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::findings::codes::Code;
 use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
+use crate::kubernetes::host_paths;
 use crate::kubernetes::scheduling::{self, Occupant};
-use crate::kubernetes::workloads::stateful_set;
 use crate::simulation::ids::{CandidateId, WorkloadId};
 use crate::simulation::model::{Candidate, Workload};
 use crate::simulation::state::Progress;
@@ -262,23 +262,24 @@ fn left_behind(context: &Context<'_>) -> Vec<Finding> {
     found.into_values().collect()
 }
 
-/// The same of StatefulSets that name a directory of the node themselves: one finding for each.
+/// The same of workloads that name a directory of the node themselves: one finding for each.
 fn directories(context: &Context<'_>) -> Vec<Finding> {
     let model = &context.trace.model;
     let mut found: BTreeMap<WorkloadId, Finding> = BTreeMap::new();
     for (index, candidate) in model.candidates.with_ids() {
         let pod = candidate.pod;
-        let Some((path, workload)) = stateful_set::data_directory(pod).zip(candidate.workload)
-        else {
+        let Some((path, workload)) = host_paths::data_directory(pod).zip(candidate.workload) else {
             continue;
         };
         if moves(context, index) == Outcomes::Never {
             continue;
         }
         let (key, node) = (&model.workloads[workload].key, model.node_of(candidate));
+        // Others mostly keep a cache there, or read what every node has.
+        let severity = if key.kind == "StatefulSet" { Severity::AtRisk } else { Severity::Info };
         let item = finding(
             Code::LocalData,
-            Severity::AtRisk,
+            severity,
             Certainty::Possible,
             object(&key.kind, &key.namespace, &key.name),
             format!("the replacement of {} may start without its data in {path} of {node}", pod.metadata.name),

@@ -75,6 +75,12 @@ slim! {
         metadata: Meta,
         /// What is wanted.
         spec: ReplicaSetSpec,
+        status: ReplicaSetStatus,
+    }
+
+    /// What its controller reports of a ReplicaSet.
+    struct ReplicaSetStatus {
+        conditions: Shared<Vec<Condition>>,
     }
 
     /// What is wanted of a ReplicaSet.

@@ -7,6 +7,7 @@
 
 mod default_tolerations;
 pub mod injected;
+pub mod last_attempt;
 mod limit_range;
 mod pod_security;
 mod policies;

@@ -80,6 +80,12 @@ impl std::fmt::Display for WorkloadKey {
     }
 }
 
+/// Whether two pods were made from one template.
+pub fn same_template(one: &Pod, other: &Pod) -> bool {
+    one.metadata.controller() == other.metadata.controller()
+        && stateful_set::revision(one) == stateful_set::revision(other)
+}
+
 /// Resolves the controller of a pod.
 pub fn owner<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Owner<'a> {
     let Some(reference) = pod.metadata.controller() else {

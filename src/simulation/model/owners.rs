@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{Pod, PodSpec, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Scope;
@@ -12,7 +13,7 @@ use crate::kubernetes::preemption;
 use crate::kubernetes::scheduling::load::Load;
 use crate::kubernetes::scheduling::{self, Incoming, gated};
 use crate::kubernetes::versions::JOBS_WAIT_FOR_FAILURE;
-use crate::kubernetes::workloads::{Owner, When, WorkloadKey, job, stateful_set};
+use crate::kubernetes::workloads::{self, Owner, When, WorkloadKey, job, stateful_set};
 use crate::kubernetes::{host_ports, readiness, running};
 use crate::operators;
 
@@ -225,6 +226,10 @@ impl<'p, 'a> Owners<'p, 'a> {
             }),
             (None, None) => None,
         };
+        let failing = self.failing_rollout(owner, pod);
+        // Pods do not tell whether a partition or a rollback keeps the broken template from it.
+        let assumed = failing.is_some()
+            && self.evicted.snapshot.is_inferred(Kind::StatefulSet, namespace, owner_name(owner));
         let mut controller = Controller {
             owner: owner.clone(),
             workload,
@@ -244,9 +249,11 @@ impl<'p, 'a> Owners<'p, 'a> {
             becomes_ready: pod.ready(),
             never_ready: template.and_then(|template| {
                 readiness::gate_without_setter(self.evicted.snapshot, template.spec)
-                    .or_else(|| self.failing_rollout(owner, pod))
+                    .or_else(|| self.unconfigurable(workload, pod))
+                    .or_else(|| failing.clone().filter(|_| !assumed))
             }),
-            untried: self.made_like_next(owner, pod).is_some_and(|made_so| made_so.is_empty()),
+            untried: assumed && failing.is_some()
+                || self.made_like_next(owner, pod).is_some_and(|made_so| made_so.is_empty()),
             ports: template.map(|template| host_ports::bound(template.spec)).unwrap_or_default(),
             obstacles: template
                 .map(|template| {
@@ -345,6 +352,15 @@ impl<'p, 'a> Owners<'p, 'a> {
                 },
             },
         }
+    }
+
+    /// Why no new pod of the template of a pod starts, if another one shows that.
+    fn unconfigurable(&self, workload: WorkloadId, pod: &Pod) -> Option<NeverReady> {
+        let before = &self.evicted.before;
+        let made = before.of_workload(&self.workloads[workload].key);
+        let unready = made.iter().flat_map(|made| &made.pods).filter(|member| !member.ready);
+        let unready = unready.map(|member| before.pod(member.index));
+        readiness::unconfigurable(unready.filter(|other| workloads::same_template(pod, other)))
     }
 
     /// Why the next pod of a StatefulSet does not become Ready while its rollout is stalled: no pod

@@ -7,6 +7,7 @@ use crate::kubernetes::admission::{self, Called, Operation, Request};
 use crate::kubernetes::creation::quota::{self, Charge, Quota};
 use crate::kubernetes::creation::{self, Obstacle};
 use crate::kubernetes::scheduling::Incoming;
+use crate::kubernetes::workloads::Owner;
 use crate::operators::{self, EvictionWebhook, Operator};
 
 use super::super::ids::{CandidateId, ControllerId, WebhookId};
@@ -149,6 +150,12 @@ impl<'p, 'a> Admission<'p, 'a> {
         let mut obstacles =
             creation::obstacles(self.evicted.snapshot, namespace, labels, template.spec);
         let (charge, quotas) = self.ration(index, template);
+        // What was read says it better.
+        if let Owner::ReplicaSet { set, .. } = controller.owner
+            && !obstacles.iter().chain(&quotas).any(|it| matches!(it, Obstacle::Refused(_)))
+        {
+            obstacles.extend(creation::last_attempt::obstacle(self.evicted.snapshot, set));
+        }
         let replaced = controller.members.first().map(|pod| &self.evicted.candidates[*pod]);
         match replaced.and_then(|replaced| self.evicted.snapshot.answers.replacement(replaced.pod))
         {

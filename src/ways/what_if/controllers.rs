@@ -76,7 +76,11 @@ fn touched(old: &Snapshot, edits: &[Edit]) -> BTreeSet<WorkloadKey> {
     for edit in edits {
         let info = edit.kind.info();
         match edit.kind {
-            Kind::Deployment | Kind::StatefulSet | Kind::ReplicaSet | Kind::Job => {
+            Kind::Deployment
+            | Kind::StatefulSet
+            | Kind::ReplicaSet
+            | Kind::ReplicationController
+            | Kind::Job => {
                 touched.insert(WorkloadKey {
                     kind: info.kind.to_owned(),
                     namespace: edit.namespace.clone(),
@@ -155,10 +159,11 @@ fn run_as_many_as_desired(
     draw: usize,
 ) -> Result<(), String> {
     let set = old.replica_sets.find(&key.namespace, &key.name).filter(|_| key.kind == "ReplicaSet");
-    if let Some(owner) =
-        set.and_then(|set| set.metadata.controller()).filter(|it| it.kind == "Deployment")
-    {
-        return Err(format!("deployment {} writes its ReplicaSets back: change that", owner.name));
+    if let Some(owner) = set.and_then(|set| set.metadata.controller()) {
+        return Err(format!(
+            "{} {} writes its ReplicaSets back: change that",
+            owner.kind, owner.name
+        ));
     }
     if let Some(scaler) = checks::autoscaler(new, key)
         && desired(new, key)

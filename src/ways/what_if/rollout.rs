@@ -19,7 +19,7 @@ pub fn replaces_pods(old: &Snapshot, new: &Snapshot, key: &WorkloadKey) -> bool 
             set.is_some_and(|set| set.spec.update_strategy.kind == "OnDelete")
         }
         // The pods of a ReplicaSet stay as they are.
-        other => other == "ReplicaSet",
+        other => matches!(other, "ReplicaSet" | "ReplicationController"),
     };
     !waits && replicas::template(new, key) != Some(template)
 }

@@ -81,6 +81,12 @@ fn controllers_and_the_scheduler_follow_what_is_typed() {
             (2, 0, 0),
         ),
         (vec![cordon, "kubectl delete pod web-1-a -n app --wait=false"], (1, 1, 0)),
+        (
+            vec![
+                "kubectl cordon n1 && kubectl annotate pdb web -n app 'a=b && c' && kubectl delete pod web-1-a -n app",
+            ],
+            (1, 1, 0),
+        ),
         (vec!["kubectl delete node n1"], (0, 2, 0)),
         (
             vec!["kubectl wait deploy/web -n app --for=jsonpath='{.status.readyReplicas}'=2"],
@@ -195,7 +201,7 @@ fn what_cannot_be_simulated_is_refused() {
         ("kubectl scale deploy/web -n app --replicas=3 --current-replicas=1", "is not 2"),
         (
             "kubectl scale rs/web-1 -n app --replicas=3",
-            "deployment web writes its ReplicaSets back",
+            "Deployment web writes its ReplicaSets back",
         ),
         ("web.yaml", "neither a file nor a kubectl command"),
     ] {
