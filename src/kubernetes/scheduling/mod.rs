@@ -267,8 +267,8 @@ fn decided_by_others(spec: &PodSpec) -> Option<Decision> {
     grouped(spec).then(|| Decision::Unknown("when the scheduler places its group of pods".into()))
 }
 
-/// A filter that looks at more than a node and the pods there, with what it looked up of a pod
-/// before.
+/// A filter, with what it looked up of a pod before. Unlike those of [`Filters::alone`] it is not
+/// cached, and so may read anything.
 trait Filter<'a> {
     /// The nodes that it may not pass: it is asked of no other.
     fn concerned(&self, placement: &Placement<'_>) -> NodeSet;
