@@ -247,8 +247,10 @@ pub fn script(doc: &DrainPreflight) -> Option<String> {
         let stop = if arguments(line).contains(&"&&") { " || exit" } else { "" };
         text.push_str(&format!("{line}{stop}\n"));
     }
-    if !way.after.is_empty() {
+    if !undo.is_empty() {
         text.push_str("\ntrap - EXIT INT TERM HUP\n");
+    }
+    if !way.after.is_empty() {
         let when = match way.in_turn {
             true => "Drained and uncordoned. To finish".to_owned(),
             false => format!("Drained. After the work on {nodes}"),

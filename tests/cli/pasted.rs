@@ -52,6 +52,10 @@ fn nodes_that_are_drained_in_turn_are_not_uncordoned_again() {
     let page = out(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file]));
     assert!(page.contains("Work on each node before its uncordon"), "{page}");
     assert!(!page.contains("After the work"), "{page}");
+    let script =
+        out(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file, "-osh"]));
+    let (succeeds, said) = run_failing(&script, "nothing");
+    assert!(succeeds && said.matches("uncordon").count() == 2, "{said}");
 }
 
 #[test]
