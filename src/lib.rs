@@ -1,30 +1,30 @@
 //! Predict what kubectl drain will do, before you run it.
 //!
-//! One direction of travel: [`cluster`] reads objects into a snapshot, [`evidence`] tells from
-//! running pods what was not read, [`kubernetes`] holds the rules as pure functions of it,
-//! [`simulation`] plays a drain by those rules, [`checks`] turn the trace into findings with the
-//! help of [`gpustack`]'s and other [`operators`]' catalogues, and [`report`] arranges them.
-//! [`questions`] and [`operations`] tie these together for [`cli`]; `docs/architecture.md` follows
-//! a drain through all of it.
+//! [`cluster`] reads objects into a snapshot, and [`inference`] fills in what running pods show
+//! about the kinds that were not read. [`simulation`] drains it by the upstream rules in
+//! [`kubernetes`]. [`checks`] turns the result into the findings of a [`document`], using what
+//! [`gpustack`] and [`catalog`] know about other software. [`remediation`] searches for changes
+//! that fix a drain, and [`maintenance`] steps through several nodes. [`commands`] ties these
+//! together for [`cli`], and [`render`] prints the document.
+//!
+//! `docs/architecture.md` follows a drain through all of it.
 
-// Both panic on a closed pipe: `tell!` says something beside the answer, `questions::output` prints
-// the answer.
+// Both macros panic on a closed pipe. Use `tell!` for standard error, and
+// `commands::common::output` for standard output.
 #![deny(clippy::print_stdout, clippy::print_stderr)]
 
+pub mod catalog;
 pub mod checks;
 pub mod cli;
 pub mod cluster;
-pub mod drainers;
-pub mod evidence;
-pub mod findings;
+pub mod commands;
+pub mod document;
 pub mod gpustack;
+pub mod inference;
 pub mod kubernetes;
-pub mod operations;
-pub mod operators;
-pub mod questions;
-pub mod report;
-pub mod runs;
+pub mod maintenance;
+pub mod remediation;
+pub mod render;
 pub mod simulation;
 pub mod text;
 pub mod values;
-pub mod ways;

@@ -879,7 +879,7 @@ fn every_finding_is_explained() {
     assert!(list.starts_with("CODE "), "{list}");
     assert!(!answers(&run(&["explain", "--no-headers"]), 0).contains("MEANING"));
     let names = answers(&run(&["explain", "-o", "name"]), 0);
-    for code in gpustack_ha::findings::codes::Code::ALL {
+    for code in gpustack_ha::document::codes::Code::ALL {
         let name = code.as_str();
         assert!(names.lines().any(|line| line == name), "{name}");
         assert!(list.lines().any(|line| line.starts_with(&format!("{name} "))), "{name}");

@@ -162,7 +162,7 @@ fn examples_are_what_is_said() {
         let mut findings = document["findings"].as_array().unwrap().iter();
         let finding = findings.find(|finding| finding["code"] == **code);
         let shown = example(finding.unwrap_or_else(|| panic!("{cluster} does not show {code}")));
-        let path = format!("{}/src/findings/explain/{code}.md", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/src/document/explain/{code}.md", env!("CARGO_MANIFEST_DIR"));
         let page = fs::read_to_string(&path).unwrap();
         let (before, rest) = page.split_once("## Example\n\n```\n").unwrap();
         let (example, after) = rest.split_once("```\n").unwrap();

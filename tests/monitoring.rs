@@ -267,7 +267,7 @@ fn alerts_ask_for_metrics_that_there_are() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let read = |path: &str| std::fs::read_to_string(root.join(path)).unwrap();
     let (alerts, metrics) =
-        (read("examples/in-cluster/alerts.yaml"), read("src/report/prometheus.rs"));
+        (read("examples/in-cluster/alerts.yaml"), read("src/render/prometheus.rs"));
     let names: Vec<&str> = alerts
         .split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_')
         .filter(|word| word.starts_with("gpustack_ha_"))

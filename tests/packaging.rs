@@ -95,7 +95,7 @@ fn equal_binaries_are_packed_into_equal_bytes() {
 #[test]
 fn the_proven_version_is_the_control_planes() {
     let module = text("tests/control_plane/components/go.mod");
-    for version in gpustack_ha::questions::version::PROVEN_WITH {
+    for version in gpustack_ha::commands::version::PROVEN_WITH {
         assert!(module.contains(&format!("k8s.io/kubernetes {version}")), "{version}");
     }
 }

@@ -10,8 +10,10 @@ use std::fs;
 use std::path::PathBuf;
 
 use clap::{Arg, Command};
+use gpustack_ha::catalog::drainers::{
+    DRAINERS, Drainer, End, Limit, NewNode, OldNode, Order, Pods,
+};
 use gpustack_ha::cli::help;
-use gpustack_ha::drainers::{DRAINERS, Drainer, End, Limit, NewNode, OldNode, Order, Pods};
 
 fn folder(name: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("docs").join(name)

@@ -12,11 +12,11 @@ use std::fs;
 use gpustack_ha::cluster::files;
 use gpustack_ha::cluster::kinds::Kind;
 use gpustack_ha::cluster::snapshot::{NotRead, Reason, Scope, Snapshot};
-use gpustack_ha::findings::codes::Code;
-use gpustack_ha::findings::drained_by::DrainedBy;
+use gpustack_ha::document::codes::Code;
+use gpustack_ha::document::drained_by::DrainedBy;
 use gpustack_ha::gpustack::install::{self, Found};
 // The sample documents name these from the crate's root.
-use gpustack_ha::{checks, findings, report, text};
+use gpustack_ha::{checks, document, render, text};
 use serde_json::{Value, json};
 
 const PREFLIGHT: &str = "drain-preflight";
@@ -34,7 +34,7 @@ fn documents_are_valid() {
         schema::assert_valid(PREFLIGHT, &parsed);
         assert_eq!(parsed, serde_json::to_value(&document).unwrap());
         let mut yaml = Vec::new();
-        report::yaml::write(&document, &mut yaml).unwrap();
+        render::yaml::write(&document, &mut yaml).unwrap();
         assert_eq!(serde_yaml::from_slice::<Value>(&yaml).unwrap(), parsed);
     }
     let mut bare = documents::safe();
@@ -59,7 +59,7 @@ fn views() -> Vec<(&'static str, Value)> {
     let Found::One(install) = install::find(&cluster, None, None) else { panic!("no install") };
     let request = checks::assessed::Request {
         accept: Vec::new(),
-        kubectl: gpustack_ha::findings::kubectl::Kubectl::default(),
+        kubectl: gpustack_ha::document::kubectl::Kubectl::default(),
         all: false,
         namespace: None,
     };
@@ -92,7 +92,7 @@ fn each(files: &[&str]) -> Value {
         later: Vec::new(),
         by: DrainedBy::KUBECTL,
         accept: Vec::new(),
-        kubectl: gpustack_ha::findings::kubectl::Kubectl::default(),
+        kubectl: gpustack_ha::document::kubectl::Kubectl::default(),
         release: None,
         namespace: None,
     };
@@ -150,7 +150,7 @@ fn snapshots_are_valid() {
 #[test]
 fn explanations_are_valid() {
     let explanation =
-        serde_json::to_value(report::explanation::Explanation::of(Code::ALL)).unwrap();
+        serde_json::to_value(render::explanation::Explanation::of(Code::ALL)).unwrap();
     schema::assert_valid("explanation", &explanation);
     let mut wrong = explanation;
     wrong["codes"][0]["severities"] = json!(["fatal"]);
@@ -244,7 +244,7 @@ const SCHEMAS: &[&str] = &[
     "failover-drill",
 ];
 
-/// Codes and their meanings come from the table in `src/findings/codes.rs`.
+/// Codes and their meanings come from the table in `src/document/codes.rs`.
 #[test]
 fn every_code_is_spelled_out() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/schema/common.schema.json");

@@ -25,7 +25,7 @@ use flate2::Compression;
 use flate2::read::GzEncoder;
 use gpustack_ha::cluster::files;
 use gpustack_ha::cluster::snapshot::Snapshot;
-use gpustack_ha::findings::finding::Severity;
+use gpustack_ha::document::finding::Severity;
 use gpustack_ha::gpustack::components::ComponentId;
 use gpustack_ha::gpustack::install::{self, Found};
 use gpustack_ha::gpustack::setting::Home;

@@ -3,11 +3,11 @@
 
 use std::path::PathBuf;
 
-use gpustack_ha::findings::drained_by::DrainedBy;
+use gpustack_ha::document::drained_by::DrainedBy;
 use gpustack_ha::checks::{assessed, leases, pdb, placement};
 use gpustack_ha::checks::drain::preflight::{Request, assess};
 use gpustack_ha::cluster::files;
-use gpustack_ha::findings::kubectl::Kubectl;
+use gpustack_ha::document::kubectl::Kubectl;
 use gpustack_ha::gpustack::install::{Found, self};
 use gpustack_ha::kubernetes::drain::DrainFlags;
 use libfuzzer_sys::fuzz_target;

@@ -4,24 +4,24 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalog::operators;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{APPLIED, HorizontalPodAutoscaler, Node, Pod, SETS_REPLICAS};
 use crate::cluster::snapshot::Snapshot;
-use crate::findings::codes::Code;
-use crate::findings::drained_by::DrainedBy;
-use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
-use crate::findings::gap::Gap;
-use crate::findings::kubectl::Kubectl;
+use crate::document::codes::Code;
+use crate::document::drained_by::DrainedBy;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::gap::Gap;
+use crate::document::kubectl::Kubectl;
+use crate::document::preflight::ReplacementOutcome;
 use crate::gpustack::accelerators::is_accelerator;
 use crate::gpustack::models;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::scheduling::{NodeState, Placement, requests};
 use crate::kubernetes::workloads;
-use crate::operators;
-use crate::report::accelerators::{
+use crate::render::accelerators::{
     AcceleratorCount, AcceleratorNode, AcceleratorStatus, AcceleratorWorkload, Accelerators,
 };
-use crate::report::document::ReplacementOutcome;
 use crate::simulation::before::Before;
 
 use super::assessed::{Request, header, view};

@@ -4,19 +4,19 @@ use std::collections::BTreeSet;
 
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{Assumed, NotRead, Reason, Scope, Snapshot, Source};
-use crate::findings::accepted::Accepted;
-use crate::findings::codes::Code;
-use crate::findings::finding::{
+use crate::document::accepted::Accepted;
+use crate::document::codes::Code;
+use crate::document::finding::{
     Certainty, Finding, MissingRight, NotAssessed, ObjectRef, Remedy, Severity, Verdict,
 };
-use crate::findings::gap::Gap;
-use crate::findings::kubectl::Kubectl;
-use crate::findings::provided::Provided;
+use crate::document::gap::Gap;
+use crate::document::kubectl::Kubectl;
+use crate::document::preflight::{API_VERSION, ClusterInfo, Header, InstallInfo};
+use crate::document::provided::Provided;
+use crate::document::words::{NAMED, some_of};
 use crate::gpustack::install::Install;
 use crate::kubernetes::versions;
-use crate::report::document::{API_VERSION, ClusterInfo, Header, InstallInfo};
-use crate::report::view::View;
-use crate::report::words::{NAMED, some_of};
+use crate::render::view::View;
 
 use super::{finding, object};
 

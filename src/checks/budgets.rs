@@ -6,13 +6,13 @@ use std::collections::BTreeSet;
 
 use crate::cluster::objects::{Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
-use crate::findings::codes::Code;
-use crate::findings::drained_by::DrainedBy;
-use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
-use crate::findings::kubectl::Kubectl;
+use crate::document::codes::Code;
+use crate::document::drained_by::DrainedBy;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::kubectl::Kubectl;
+use crate::document::words::{NAMED, counted, some_in_words};
 use crate::kubernetes::allowance::{self, Review};
 use crate::kubernetes::eviction;
-use crate::report::words::{NAMED, counted, some_in_words};
 
 use super::{finding, listed, object};
 

@@ -6,12 +6,12 @@ use std::collections::BTreeSet;
 
 use crate::cluster::objects::Node;
 use crate::cluster::snapshot::{NotRead, Snapshot};
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, ObjectRef, Remedy, Severity, Verdict};
-use crate::findings::gap::Gap;
-use crate::findings::kubectl::Kubectl;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity, Verdict};
+use crate::document::gap::Gap;
+use crate::document::kubectl::Kubectl;
 use crate::kubernetes::control_plane::{self, ControlPlane, Store, host, node_at};
-use crate::report::control_plane::{
+use crate::render::control_plane::{
     ControlPlaneNode, ControlPlaneStatus, Members, Reboot, StoreInfo,
 };
 

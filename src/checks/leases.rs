@@ -4,16 +4,16 @@ use std::collections::BTreeSet;
 
 use crate::cluster::objects::{Lease, Pod};
 use crate::cluster::snapshot::{Reason, Snapshot};
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
-use crate::findings::gap::Gap;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::gap::Gap;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
 use crate::kubernetes::leases::{self, Holder, HolderForm};
-use crate::report::leases::{
+use crate::render::leases::{
     LeaseHolder, LeaseRow, LeaseStatus, Leases, MissingLease, NoSuccessor,
 };
-use crate::report::placement::ReplicaState;
+use crate::render::placement::ReplicaState;
 
 use super::assessed::{Request, header, no_install, view};
 use super::standing::facts::{Facts, FoundElection, Workload};

@@ -14,11 +14,11 @@ pub mod verify;
 
 use crate::cluster::objects::{HorizontalPodAutoscaler, OwnerReference, StringMap};
 use crate::cluster::snapshot::Snapshot;
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
-use crate::findings::kubectl::Kubectl;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
+use crate::document::kubectl::Kubectl;
+use crate::document::words::some_of;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::report::words::some_of;
 use crate::simulation::trace::Outcomes;
 
 /// A finding that is filled in step by step.

@@ -4,18 +4,18 @@
 use std::collections::BTreeSet;
 
 use crate::cluster::snapshot::Snapshot;
-use crate::findings::codes::Code;
-use crate::findings::finding::{Finding, Verdict};
-use crate::findings::provided::Provided;
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, Verdict};
+use crate::document::preflight::Header;
+use crate::document::provided::Provided;
+use crate::document::words::{counted, some_in_words};
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
 use crate::gpustack::serving;
 use crate::kubernetes::allowance::Ever;
 use crate::kubernetes::control_plane::ControlPlane;
-use crate::report::document::Header;
-use crate::report::placement::{ComponentPlacement, Placement};
-use crate::report::verify::{Check, Verification};
-use crate::report::words::{counted, some_in_words};
+use crate::render::placement::{ComponentPlacement, Placement};
+use crate::render::verify::{Check, Verification};
 
 use super::assessed::{Request, conclude, header, install_not_found, sort};
 use super::standing::facts::{Facts, Workload};

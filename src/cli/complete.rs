@@ -24,7 +24,7 @@ use crate::cluster::files;
 use crate::cluster::kinds::Kind;
 use crate::cluster::live::Reader;
 use crate::cluster::snapshot::{Scope, Snapshot};
-use crate::findings::codes::Code;
+use crate::document::codes::Code;
 use crate::gpustack::install::{self, Found};
 
 /// The name under which kubectl looks for completion.

@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 use clap::{Args, ValueEnum};
 use clap_complete::env::{Bash, EnvCompleter, Fish, Powershell, Zsh};
 
-use crate::questions::failure::Failure;
-use crate::questions::output::printed;
+use crate::commands::common::failure::Failure;
+use crate::commands::common::output::printed;
 
 use super::complete::{ASKED, LINK};
 

@@ -11,10 +11,9 @@ use clap::{Parser, Subcommand};
 
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::progress::Progress;
-use crate::findings::kubectl::Kubectl;
-use crate::operations::{drain, drill};
-use crate::questions::failure::Failure;
-use crate::questions::{Asked, explain, mcp, snapshot, values, version};
+use crate::commands::common::failure::Failure;
+use crate::commands::{Asked, drain, explain, failover_drill, mcp, snapshot, values, version};
+use crate::document::kubectl::Kubectl;
 
 /// `kubectl gpustack-ha`.
 #[derive(Debug, Parser)]
@@ -43,7 +42,7 @@ pub enum Command {
     /// Run kubectl drain after a preflight and a prompt, and stop it if it goes wrong
     Drain(drain::DrainArgs),
     /// Test a failover: drain the leader's node and time the takeover
-    FailoverDrill(drill::DrillArgs),
+    FailoverDrill(failover_drill::DrillArgs),
     /// Check Helm values for GPUStack's operator, or write them
     Values(values::ValuesArgs),
     /// Explain a finding, and how to fix it
@@ -69,7 +68,7 @@ impl Cli {
         let answer = match &self.command {
             Command::Question(question) => question.answer(connection).await,
             Command::Drain(args) => drain::run(args, connection).await,
-            Command::FailoverDrill(args) => drill::run(args, connection).await,
+            Command::FailoverDrill(args) => failover_drill::run(args, connection).await,
             Command::Values(args) => values::run(args, connection).await,
             Command::Explain(args) => explain::run(args),
             Command::Snapshot(args) => snapshot::run(args, connection).await,

@@ -1,6 +1,6 @@
 //! Requests to the API server on which a drain hangs, and what may refuse them.
 
-use crate::findings::gap::{Class, Gap};
+use crate::document::gap::{Class, Gap};
 use crate::kubernetes::creation::Obstacle;
 
 use super::ids::WebhookId;

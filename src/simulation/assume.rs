@@ -7,7 +7,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::findings::gap::Class;
+use crate::document::gap::Class;
 
 /// One way to take what is not known. The drain is played once for each; where the verdicts differ
 /// it is unknown.

@@ -22,7 +22,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::cluster::answers::Denied;
-use crate::findings::outcome::DrainOutcome;
+use crate::document::outcome::DrainOutcome;
 use crate::kubernetes::eviction::{self, Answer};
 use crate::kubernetes::scheduling::Incoming;
 

@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 use foldhash::HashSet;
 
-use crate::findings::gap::Gap;
+use crate::document::gap::Gap;
 use crate::kubernetes::scheduling::load::Load;
 use crate::kubernetes::scheduling::{
     self, Decision, Decisions, Incoming, NodeSet, Placement, Preferences, Prepared,

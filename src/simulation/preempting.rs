@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::cluster::ids::NodeId;
-use crate::findings::gap::{Class, Gap};
+use crate::document::gap::{Class, Gap};
 use crate::kubernetes::creation;
 use crate::kubernetes::preemption::{self, Way};
 use crate::kubernetes::scheduling::{self, Incoming, Occupant};

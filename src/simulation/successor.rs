@@ -9,7 +9,7 @@ use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{Condition, Job, Node, Pod, PodStatus, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
-use crate::findings::outcome::DrainOutcome;
+use crate::document::outcome::DrainOutcome;
 use crate::kubernetes::workloads::Owner;
 use crate::kubernetes::workloads::job::{self, Judgement};
 

@@ -6,9 +6,9 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use crate::cluster::snapshot::Snapshot;
-use crate::findings::finding::Certainty;
-use crate::findings::gap::Gap;
-use crate::findings::outcome::DrainOutcome;
+use crate::document::finding::Certainty;
+use crate::document::gap::Gap;
+use crate::document::outcome::DrainOutcome;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::preemption;
 use crate::kubernetes::scheduling::{self, Incoming};

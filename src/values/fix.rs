@@ -6,8 +6,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::findings::codes::Code;
-use crate::findings::finding::Severity;
+use crate::document::codes::Code;
+use crate::document::finding::Severity;
 
 use super::chart::Release;
 use super::lint::{Edit, Fault, Nodes, lint_all};

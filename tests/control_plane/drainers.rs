@@ -1,12 +1,12 @@
 //! `drain-plan --by` on a real control plane: beside it, something stands for the drainer and does what
-//! its entry in `src/drainers/table.rs` says, with a patience of seconds; it evicts by the real
+//! its entry in `src/catalog/drainers/table.rs` says, with a patience of seconds; it evicts by the real
 //! `kubectl drain`. `stuck` is asked about what it leaves.
 
 use std::path::Path;
 use std::process::{Command, Output};
 use std::time::Duration;
 
-use gpustack_ha::drainers::{self, Demand, Drainer, End, NewNode, OldNode};
+use gpustack_ha::catalog::drainers::{self, Demand, Drainer, End, NewNode, OldNode};
 use libtest_mimic::{Failed, Trial};
 use serde_json::{Value, json};
 

@@ -4,10 +4,10 @@
 //! The paths begin at the crate's root so that unit tests and integration tests can both include
 //! this file.
 
-use crate::findings::codes::Code;
-use crate::findings::finding::*;
-use crate::findings::outcome::DrainOutcome;
-use crate::report::document::*;
+use crate::document::codes::Code;
+use crate::document::finding::*;
+use crate::document::outcome::DrainOutcome;
+use crate::document::preflight::*;
 
 fn strings(items: &[&str]) -> Vec<String> {
     items.iter().map(|item| (*item).to_owned()).collect()
@@ -168,7 +168,7 @@ fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPrefligh
         models: Vec::new(),
         moving: Vec::new(),
         node_loads: Vec::new(),
-        reboot: crate::report::control_plane::Reboot {
+        reboot: crate::render::control_plane::Reboot {
             verdict: Verdict::Safe,
             findings: Vec::new(),
         },

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 use std::process::{Command, Stdio};
 
-use gpustack_ha::findings::codes::Code;
+use gpustack_ha::document::codes::Code;
 use gpustack_ha::values::generate::{Site, generate};
 use gpustack_ha::values::keys::{KEYS, Takes, takes};
 use gpustack_ha::values::lint::{Chart, Nodes, lint};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use gpustack_ha::findings::finding::Severity;
+use gpustack_ha::document::finding::Severity;
 use gpustack_ha::values::lint::{Chart, Nodes, lint};
 use gpustack_ha::values::reader::Values;
 use gpustack_ha::values::source::Source;
@@ -219,7 +219,7 @@ fn every_code_of_the_linter_is_shown() {
         .flat_map(|(_, want)| want.split(' '))
         .map(|code| code.trim_start_matches("i:"))
         .collect();
-    let codes = gpustack_ha::findings::codes::Code::ALL.iter().map(|code| code.as_str());
+    let codes = gpustack_ha::document::codes::Code::ALL.iter().map(|code| code.as_str());
     let missing: Vec<&str> =
         codes.filter(|code| code.starts_with("values-") && !shown.contains(code)).collect();
     assert!(missing.is_empty(), "{missing:?}");

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::listed;
-use crate::findings::outcome::DrainOutcome;
+use crate::document::outcome::DrainOutcome;
+use crate::document::preflight::{After, UnservedRow, Until};
 use crate::kubernetes::workloads::Owner;
-use crate::report::document::{After, UnservedRow, Until};
 use crate::simulation::ids::BackendId;
 use crate::simulation::state::{Replacement, State};
 use crate::simulation::trace::{FinalState, Outcomes, Trace};

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use crate::checks::{finding, graded, listed, object};
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::simulation::ids::CandidateId;
 use crate::simulation::state::PodFate;
 use crate::simulation::trace::Outcomes;

@@ -1,8 +1,8 @@
 //! `pod-awaited`: pods that another drainer than kubectl waits for.
 
 use crate::checks::{finding, graded, object};
-use crate::findings::codes::Code;
-use crate::findings::finding::{Finding, Remedy, Severity};
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, Remedy, Severity};
 use crate::kubernetes::drain::{Exception, Filtered, Kept};
 
 use super::{Check, Context};

@@ -3,17 +3,16 @@
 
 use std::collections::BTreeMap;
 
+use crate::catalog::operators as operators_of;
 use crate::checks::budgets::{self, about, demand, line};
-use crate::checks::count;
-use crate::checks::{graded, listed};
+use crate::checks::{count, graded, listed};
 use crate::cluster::objects::{IntOrPercent, Pod};
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::kubernetes::disruption::{self, Counted, Status};
 use crate::kubernetes::eviction::{self, Answer};
 use crate::kubernetes::scheduling::{self, Incoming};
 use crate::kubernetes::workloads::{WorkloadKey, replica_set};
-use crate::operators as operators_of;
 use crate::simulation::ids::{BudgetId, CandidateId};
 use crate::simulation::model::{Budget, Workload};
 use crate::simulation::state::{PodFate, Progress, State, TerminationGrace};

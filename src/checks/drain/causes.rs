@@ -3,8 +3,8 @@
 
 use crate::checks::listed;
 use crate::cluster::kinds::Kind;
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Remedy, Severity};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Remedy, Severity};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::ids::WorkloadId;
 use crate::simulation::model::{Controller, Workload};

@@ -2,18 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Severity};
-use crate::findings::outcome::DrainOutcome;
-use crate::report::document::{DrainResult, NodeResult};
-use crate::report::words::span;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::outcome::DrainOutcome;
+use crate::document::preflight::{DrainResult, NodeResult};
+use crate::document::words::span;
 use crate::simulation::model::Candidate;
 use crate::simulation::trace::{FinalState, Outcomes, Trace};
 
 use super::pods::pod_name;
 
 /// Findings that say why a drain does not finish.
-pub(super) const CAUSES: &[Code] = &[
+pub const CAUSES: &[Code] = &[
     Code::PodAwaited,
     Code::DrainRefused,
     Code::OrphanedDaemonSetPod,

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use crate::catalog::operators;
 use crate::checks::{finding, graded, listed, object};
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
-use crate::operators;
-use crate::report::words::opening;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::words::opening;
 use crate::simulation::ids::CandidateId;
 use crate::simulation::model::{Candidate, DeletionBlocker};
 use crate::simulation::state::PodFate;

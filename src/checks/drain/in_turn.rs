@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalog::operators::{self, Recreation};
 use crate::checks::count;
 use crate::cluster::objects::{Deployment, Pod};
 use crate::cluster::snapshot::Snapshot;
-use crate::findings::kubectl::Kubectl;
+use crate::document::kubectl::Kubectl;
+use crate::document::preflight::{Action, EvictionRow, WorkloadLoss};
 use crate::gpustack::models;
 use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
-use crate::operators::{self, Recreation};
-use crate::report::document::{Action, EvictionRow, WorkloadLoss};
 use crate::simulation::before::Before;
 
 /// How long is waited for what moved: loading a model can take long.
@@ -194,9 +194,9 @@ fn recovers(pod: &Pod, drained: &[String], siblings: &[&Pod]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::document::preflight::{Action, OwnerInfo, Span};
     use crate::kubernetes::testing::snapshot;
-    use crate::report::document::{Action, OwnerInfo, Span};
-    use crate::report::documents::evicted;
+    use crate::render::documents::evicted;
 
     fn row(node: &str, kind: &str, owner: &str, pod: &str) -> EvictionRow {
         let mut row = evicted("app", owner, pod, "", &["x"]);

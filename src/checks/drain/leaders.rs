@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 
 use crate::checks::{finding, object};
 use crate::cluster::objects::{Lease, Pod};
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::preflight::LeaderRow;
 use crate::kubernetes::leases::{self, Holder, HolderForm};
 use crate::kubernetes::workloads::{self, WorkloadKey};
-use crate::report::document::LeaderRow;
 
 use super::{Check, Context, left};
 use crate::simulation::ids::{CandidateId, WorkloadId};

@@ -1,10 +1,10 @@
 //! What the drain leaves of the workloads and of the room on the nodes, in numbers.
 
 use crate::checks::count;
+use crate::document::preflight::{NodeLoad, Span, WorkloadLoss};
 use crate::gpustack::serving::{self, Part};
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::Owner;
-use crate::report::document::{NodeLoad, Span, WorkloadLoss};
 use crate::simulation::ids::{CandidateId, WorkloadId};
 use crate::simulation::state::Progress;
 use crate::simulation::trace::{FinalState, Trace};

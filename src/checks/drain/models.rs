@@ -4,12 +4,12 @@
 use std::collections::BTreeSet;
 
 use crate::checks::{finding, listed, object};
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Remedy, Severity, Verdict};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity, Verdict};
 use crate::gpustack::{models, moving};
 use crate::kubernetes::drain::{Filtered, Refusal};
-use crate::report::control_plane::Reboot;
-use crate::report::models::{ModelFate, MovingStep, ServedModel};
+use crate::render::control_plane::Reboot;
+use crate::render::models::{ModelFate, MovingStep, ServedModel};
 use crate::simulation::ids::CandidateId;
 use crate::simulation::model::Candidate;
 

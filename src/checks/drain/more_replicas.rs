@@ -2,7 +2,7 @@
 
 use crate::checks::one_at_a_time;
 use crate::cluster::objects::StatefulSet;
-use crate::findings::finding::Remedy;
+use crate::document::finding::Remedy;
 use crate::gpustack::serving::{self, Part};
 use crate::gpustack::values;
 use crate::kubernetes::workloads::Owner;

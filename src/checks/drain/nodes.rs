@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalog::operators::{self, Recreation};
 use crate::checks::{finding, graded, listed, object};
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::words::some_in_words;
 use crate::kubernetes::drain::{Filtered, Refusal};
-use crate::operators::{self, Recreation};
-use crate::report::words::some_in_words;
 
 use super::pods::pod_name;
 use super::{Check, Context, models};

@@ -5,11 +5,11 @@ use typed_arena::Arena;
 
 use crate::checks::assessed;
 use crate::cluster::snapshot::Snapshot;
-use crate::findings::finding::{Certainty, Finding, Severity, Verdict};
-use crate::findings::outcome::DrainOutcome;
-use crate::findings::provided::Provided;
+use crate::document::finding::{Certainty, Finding, Severity, Verdict};
+use crate::document::outcome::DrainOutcome;
+use crate::document::preflight::{DrainPreflight, NodeResult, WorkloadLoss};
+use crate::document::provided::Provided;
 use crate::gpustack::install;
-use crate::report::document::{DrainPreflight, NodeResult, WorkloadLoss};
 use crate::simulation::before::Before;
 
 use super::in_turn;

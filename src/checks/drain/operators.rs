@@ -4,14 +4,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalog::operators::{self, OperatorInfo, Step};
 use crate::checks::budgets::{about, demand};
 use crate::checks::{finding, graded, listed, object};
 use crate::cluster::objects::Pod;
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
-use crate::findings::kubectl::Kubectl;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::kubectl::Kubectl;
 use crate::kubernetes::drain::{Filtered, Refusal};
-use crate::operators::{self, OperatorInfo, Step};
 use crate::simulation::ids::{CandidateId, WorkloadId};
 use crate::simulation::model::Budget;
 use crate::simulation::state::PodFate;

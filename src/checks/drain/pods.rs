@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use crate::catalog::operators::{self, OperatorInfo, Recreation};
 use crate::checks::{finding, graded, listed, object};
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
-use crate::findings::outcome::DrainOutcome;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
+use crate::document::outcome::DrainOutcome;
 use crate::gpustack::models;
 use crate::kubernetes::drain::{Filtered, Kept};
 use crate::kubernetes::workloads::Owner;
-use crate::operators::{self, OperatorInfo, Recreation};
 use crate::simulation::ids::CandidateId;
 use crate::simulation::model::Candidate;
 use crate::simulation::state::PodFate;

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::listed;
-use crate::findings::codes::Code;
-use crate::findings::finding::{Remedy, Severity};
+use crate::document::codes::Code;
+use crate::document::downtime::{Downtime, Fate};
+use crate::document::finding::{Remedy, Severity};
 use crate::kubernetes::preemption::priority;
 use crate::kubernetes::workloads::Owner;
-use crate::report::downtime::{Downtime, Fate};
 use crate::simulation::ids::{ControllerId, WorkloadId};
 use crate::simulation::model::Workload;
 use crate::simulation::state::{Preempted, Progress, State};

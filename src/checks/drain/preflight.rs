@@ -6,19 +6,19 @@ use std::collections::BTreeSet;
 use crate::checks::assessed::{Told, header, sort, unknowns};
 use crate::checks::{control_plane, object};
 use crate::cluster::snapshot::Snapshot;
-use crate::findings::accepted::Accepted;
-use crate::findings::drained_by::DrainedBy;
-use crate::findings::finding::{Certainty, Finding, NotAssessed, Verdict};
-use crate::findings::gap::Gap;
-use crate::findings::kubectl::Kubectl;
-use crate::findings::outcome::DrainOutcome;
-use crate::findings::provided::Provided;
-use crate::gpustack::install::Found;
-use crate::kubernetes::drain::DrainFlags;
-use crate::report::document::{
+use crate::document::accepted::Accepted;
+use crate::document::drained_by::DrainedBy;
+use crate::document::finding::{Certainty, Finding, NotAssessed, Verdict};
+use crate::document::gap::Gap;
+use crate::document::kubectl::Kubectl;
+use crate::document::outcome::DrainOutcome;
+use crate::document::preflight::{
     DrainPreflight, DrainResult, EvictionRow, Header, Span, WorkloadLoss,
 };
-use crate::report::words::NAMED;
+use crate::document::provided::Provided;
+use crate::document::words::NAMED;
+use crate::gpustack::install::Found;
+use crate::kubernetes::drain::DrainFlags;
 use crate::simulation::assume::Assume;
 use crate::simulation::before::Before;
 use crate::simulation::ids::CandidateId;
@@ -174,7 +174,7 @@ pub fn evictions(before: &Before<'_>, request: &Request) -> Vec<EvictionRow> {
 }
 
 /// Plays the drain and judges it.
-pub(super) fn judge_in_short(before: &Before<'_>, found: &Found<'_>, request: &Request) -> Judged {
+pub fn judge_in_short(before: &Before<'_>, found: &Found<'_>, request: &Request) -> Judged {
     play_out(before, request, Effort::default(), |traces| Judged::new(traces, found, request))
 }
 

@@ -5,13 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::listed;
 use crate::cluster::objects::{Pod, StatefulSet};
-use crate::findings::codes::Code;
-use crate::findings::drained_by::THE_NODE;
-use crate::findings::finding::{Remedy, Severity};
+use crate::document::codes::Code;
+use crate::document::drained_by::THE_NODE;
+use crate::document::finding::{Remedy, Severity};
+use crate::document::words::{capital, some_in_words};
 use crate::gpustack::accelerators::is_accelerator;
 use crate::kubernetes::scheduling::{NodeSet, Refusal};
 use crate::kubernetes::workloads::{Owner, WorkloadKey, stateful_set};
-use crate::report::words::{capital, some_in_words};
 use crate::simulation::ids::{ControllerId, WorkloadId};
 use crate::simulation::model::{Controller, Workload};
 use crate::simulation::state::{Progress, Replacement, Retry, State, TerminationGrace};

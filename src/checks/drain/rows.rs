@@ -3,14 +3,14 @@
 use std::collections::{BTreeSet, HashMap};
 
 use crate::cluster::shared::Shared;
-use crate::findings::finding::Certainty;
-use crate::findings::outcome::DrainOutcome;
+use crate::document::finding::Certainty;
+use crate::document::outcome::DrainOutcome;
+use crate::document::preflight::{
+    self, Action, EvictionRow, NodeReason, OwnerInfo, ReplacementOutcome,
+};
 use crate::kubernetes::drain::{Filtered, Kept};
 use crate::kubernetes::scheduling::NodeSet;
 use crate::kubernetes::workloads::Owner;
-use crate::report::document::{
-    self, Action, EvictionRow, NodeReason, OwnerInfo, ReplacementOutcome,
-};
 use crate::simulation::ids::{CandidateId, ReplacementId};
 use crate::simulation::model::Candidate;
 use crate::simulation::state::{PodFate, Progress, Replacement, State};
@@ -176,9 +176,9 @@ fn replacement(
     trace: &Trace<'_>,
     index: CandidateId,
     names: &mut Option<Names>,
-) -> document::Replacement {
+) -> preflight::Replacement {
     if let Some(reason) = why_unknown(trace, index) {
-        return document::Replacement {
+        return preflight::Replacement {
             outcome: ReplacementOutcome::Unknown,
             certainty: Certainty::Possible,
             nodes: Shared::default(),
@@ -202,7 +202,7 @@ fn replacement(
         nodes.add(&replacement.nodes);
     }
     let placement = &trace.model.placement;
-    document::Replacement {
+    preflight::Replacement {
         outcome: worst,
         certainty: if always { Certainty::Certain } else { Certainty::Possible },
         nodes: names.as_mut().map_or_else(Shared::default, |names| {
@@ -297,7 +297,7 @@ pub(super) fn merged_rows(mut ways: Vec<Vec<EvictionRow>>) -> Vec<EvictionRow> {
                     row.certainty = Certainty::Possible;
                 }
                 if other.replacement.outcome != row.replacement.outcome {
-                    row.replacement = document::Replacement {
+                    row.replacement = preflight::Replacement {
                         outcome: ReplacementOutcome::Unknown,
                         certainty: Certainty::Possible,
                         nodes: other

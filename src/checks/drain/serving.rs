@@ -5,13 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::{count, finding, first_request, graded, listed, object};
 use crate::cluster::objects::{PodSpec, Webhook};
-use crate::findings::codes::Code;
-use crate::findings::drained_by::THE_NODE;
-use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::codes::Code;
+use crate::document::drained_by::THE_NODE;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::preflight::{ServedKind, UnservedRow, Until};
+use crate::document::words::opening;
 use crate::gpustack::install::{is_kueue_or_worker_service, is_worker_configuration};
 use crate::kubernetes::admission::{self, Called, Operation, Request};
-use crate::report::document::{ServedKind, UnservedRow, Until};
-use crate::report::words::opening;
 use crate::simulation::ids::{BackendId, CandidateId, WebhookId};
 use crate::simulation::state::{PodFate, Progress, State};
 use crate::simulation::trace::{FinalState, Outcomes, Trace};

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::checks::listed;
-use crate::findings::finding::Remedy;
+use crate::document::finding::Remedy;
 use crate::simulation::api_call::ApiCall;
 use crate::simulation::model::{Backend, Hook, Model};
 use crate::simulation::state::State;

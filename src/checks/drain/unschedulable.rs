@@ -4,8 +4,8 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use crate::checks::listed;
+use crate::document::preflight::NodeReason;
 use crate::kubernetes::scheduling::{self, Decision, Refusal};
-use crate::report::document::NodeReason;
 use crate::simulation::ids::ReplacementId;
 use crate::simulation::state::{Progress, Retry, State};
 use crate::simulation::trace::{FinalState, Trace};

@@ -5,8 +5,8 @@
 //! against new pods, too.
 
 use crate::cluster::objects::{DaemonSet, StringMap};
-use crate::findings::drained_by::THE_NODE;
-use crate::findings::finding::Remedy;
+use crate::document::drained_by::THE_NODE;
+use crate::document::finding::Remedy;
 use crate::gpustack::components::COMPONENT;
 use crate::gpustack::models;
 use crate::simulation::ids::WorkloadId;

@@ -5,13 +5,12 @@
 //! Of one workload's loss only the first of these carries the severity; the others are information.
 
 use crate::checks::{count, finding, graded, object};
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Severity};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::preflight::Span;
 use crate::gpustack::components::{ComponentId, Loss};
-use crate::gpustack::models;
-use crate::gpustack::serving;
+use crate::gpustack::{models, serving};
 use crate::kubernetes::workloads::Owner;
-use crate::report::document::Span;
 use crate::simulation::ids::{BackendId, CandidateId, WorkloadId};
 use crate::simulation::model::{Controller, Workload};
 use crate::simulation::state::{PodFate, Progress};

@@ -4,20 +4,20 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use crate::catalog::operators::{of_budget, of_pod};
 use crate::checks::budgets::{self, demand, line};
 use crate::checks::drain::operators;
 use crate::checks::{at_least, count, listed, one_at_a_time};
 use crate::cluster::objects::{IntOrPercent, Pod};
 use crate::cluster::snapshot::NotRead;
-use crate::findings::codes::Code;
-use crate::findings::drained_by::DrainedBy;
-use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::codes::Code;
+use crate::document::drained_by::DrainedBy;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::values;
 use crate::kubernetes::allowance::{self, Ever, Guarded, Review};
 use crate::kubernetes::disruption::Status;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::operators::{of_budget, of_pod};
 
 use super::facts::{Facts, Workload};
 use super::{about, gap, remedy};

@@ -2,11 +2,11 @@
 
 use crate::checks::{finding, listed, object};
 use crate::cluster::objects::Pod;
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::words::span;
 use crate::gpustack::components::ComponentId;
 use crate::kubernetes::leases::{self, Holder};
-use crate::report::words::span;
 
 use super::facts::{Facts, FoundElection, Workload};
 use super::{at_risk, remedy};
@@ -251,7 +251,7 @@ pub fn gone(facts: &Facts<'_>, workload: &Workload<'_>, holder: &Holder<'_>) -> 
 mod tests {
     use crate::checks::assessed::Request;
     use crate::checks::leases;
-    use crate::findings::kubectl::Kubectl;
+    use crate::document::kubectl::Kubectl;
     use crate::gpustack::install::{self, Found};
     use crate::kubernetes::testing::snapshot;
 

@@ -14,8 +14,8 @@ pub mod serving;
 pub mod spread;
 pub mod taints;
 
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 
 use self::facts::{Facts, Workload};
 use super::{finding, object};

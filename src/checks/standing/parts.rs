@@ -1,7 +1,7 @@
 //! `below-ha-replicas` of GPUStack's server and of what stands beside it.
 
-use crate::findings::codes::Code;
-use crate::findings::finding::{Finding, Remedy, Severity};
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, Remedy, Severity};
 use crate::gpustack::serving::{self, Part};
 
 use super::facts::{Facts, Workload};

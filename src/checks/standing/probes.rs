@@ -1,7 +1,7 @@
 //! `probe-missing`.
 
-use crate::findings::codes::Code;
-use crate::findings::finding::{Finding, Severity};
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, Severity};
 use crate::gpustack::components::Loss;
 
 use super::facts::Facts;

@@ -1,11 +1,11 @@
 //! `replicas-not-ready`, `below-ha-replicas`.
 
 use crate::checks::count;
-use crate::findings::codes::Code;
-use crate::findings::finding::{Finding, Remedy};
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, Remedy};
 use crate::gpustack::components::{COMPONENT, ComponentId, Loss, PART_OF};
 use crate::gpustack::values;
-use crate::report::placement::ReplicaState;
+use crate::render::placement::ReplicaState;
 
 use super::facts::{Facts, Workload};
 use super::{about, at_risk, gap, remedy, scale, spread};

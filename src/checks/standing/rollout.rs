@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use crate::checks::{count, finding, listed, object};
 use crate::cluster::objects::{Deployment, Pod};
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Severity};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Severity};
 use crate::gpustack::components::{ComponentId, Loss};
 use crate::gpustack::values;
 use crate::kubernetes::host_ports;

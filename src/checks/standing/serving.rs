@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use crate::checks::{finding, first_request, listed, object};
 use crate::cluster::objects::Webhook;
-use crate::findings::codes::Code;
-use crate::findings::finding::{Certainty, Finding, Severity};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Severity};
 use crate::gpustack::install::{Mode, is_worker_configuration};
 use crate::kubernetes::admission;
 use crate::kubernetes::called::{Answering, CalledKind};

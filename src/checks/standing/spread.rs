@@ -8,8 +8,8 @@ use serde_json::json;
 use crate::checks::{count, listed};
 use crate::cluster::objects::{Pod, TopologySpreadConstraint};
 use crate::cluster::snapshot::Snapshot;
-use crate::findings::codes::Code;
-use crate::findings::finding::{Finding, Remedy, Severity};
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, Remedy, Severity};
 use crate::gpustack::components::Loss;
 use crate::gpustack::values;
 use crate::kubernetes::scheduling::{
@@ -223,7 +223,7 @@ pub fn too_few_nodes(facts: &Facts<'_>) -> Vec<Finding> {
             Severity::Info,
             format!(
                 "{} can run a replica, and {wanted} are desired",
-                crate::report::words::counted(suitable.len(), "node")
+                crate::document::words::counted(suitable.len(), "node")
             ),
         );
         let choice = NodeChoice::of(spec);

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use crate::checks::listed;
-use crate::findings::codes::Code;
-use crate::findings::finding::Finding;
+use crate::document::codes::Code;
+use crate::document::finding::Finding;
 use crate::gpustack::values;
 use crate::kubernetes::scheduling::{self, NodeChoice, Written};
-use crate::report::placement::ReplicaState;
+use crate::render::placement::ReplicaState;
 
 use super::facts::Facts;
 use super::{at_risk, remedy};

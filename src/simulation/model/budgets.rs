@@ -2,15 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalog::operators;
 use crate::cluster::objects::{Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::{NotRead, Scope};
-use crate::findings::gap::{Class, Gap};
+use crate::document::gap::{Class, Gap};
 use crate::kubernetes::disruption::{self, Counted};
 use crate::kubernetes::eviction::{self, Allowance};
 use crate::kubernetes::scheduling::Incoming;
 use crate::kubernetes::selectors;
 use crate::kubernetes::versions::ALL_BUDGETS_KEPT_UP;
-use crate::operators;
 
 use super::super::ids::{BudgetId, CandidateId, WorkloadId};
 use super::pod_templates::PodTemplates;

@@ -2,7 +2,7 @@
 
 use crate::cluster::objects::{Pod, StringMap};
 use crate::cluster::snapshot::NODE_STATUS;
-use crate::findings::gap::{Class, Gap};
+use crate::document::gap::{Class, Gap};
 use crate::gpustack::tenants::{self, Release, Sweep};
 use crate::kubernetes::workloads::{Owner, job};
 

@@ -5,7 +5,7 @@ use jiff::Timestamp;
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::{Scope, Snapshot};
-use crate::findings::gap::{Class, Gap};
+use crate::document::gap::{Class, Gap};
 use crate::kubernetes::drain::{self, DrainFlags, Exception, Filtered, Kept, Refusal};
 use crate::kubernetes::eviction;
 use crate::kubernetes::scheduling::Placement;

@@ -21,7 +21,7 @@ use std::ops::Deref;
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{ApiService, CustomResourceDefinition, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::NotRead;
-use crate::findings::gap::Gap;
+use crate::document::gap::Gap;
 use crate::kubernetes::admission::Configured;
 use crate::kubernetes::creation::quota::{Charge, Quota};
 use crate::kubernetes::disruption::{self, Counted, Status};

@@ -2,20 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalog::operators;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{Pod, PodSpec, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Scope;
-use crate::findings::gap::{Class, Gap};
+use crate::document::gap::{Class, Gap};
 use crate::gpustack::models;
 use crate::gpustack::tenants::{self, Recreation};
-use crate::kubernetes::preemption;
 use crate::kubernetes::scheduling::load::Load;
 use crate::kubernetes::scheduling::{self, Incoming, gated};
 use crate::kubernetes::versions::JOBS_WAIT_FOR_FAILURE;
 use crate::kubernetes::workloads::{self, Owner, When, WorkloadKey, job, stateful_set};
-use crate::kubernetes::{host_ports, readiness, running};
-use crate::operators;
+use crate::kubernetes::{host_ports, preemption, readiness, running};
 
 use super::super::before::Member;
 use super::super::ids::{CandidateId, ControllerId, WaitingId, WorkloadId};

@@ -1,14 +1,14 @@
 //! What may refuse an eviction, a cordon or a new pod.
 
+use crate::catalog::operators::{self, EvictionWebhook, Operator};
 use crate::cluster::answers::{Denied, Replacement};
 use crate::cluster::objects::{Pod, StringMap};
-use crate::findings::gap::{Class, Gap};
+use crate::document::gap::{Class, Gap};
 use crate::kubernetes::admission::{self, Called, Operation, Request};
 use crate::kubernetes::creation::quota::{self, Charge, Quota};
 use crate::kubernetes::creation::{self, Obstacle};
 use crate::kubernetes::scheduling::Incoming;
 use crate::kubernetes::workloads::Owner;
-use crate::operators::{self, EvictionWebhook, Operator};
 
 use super::super::ids::{CandidateId, ControllerId, WebhookId};
 use super::{ApiCall, Budget, BudgetId, Budgets, Evicted, Gaps, List, Owners, Rationed, Serving};

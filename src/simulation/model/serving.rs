@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{ApiService, CustomResourceDefinition, Pod};
 use crate::cluster::snapshot::Scope;
-use crate::findings::gap::{Class, Gap};
+use crate::document::gap::{Class, Gap};
 use crate::kubernetes::admission::{self, Endpoint};
 use crate::kubernetes::endpoints::{self, PodRoute, Route};
 use crate::kubernetes::host_ports;

@@ -1,7 +1,7 @@
 //! What the scheduler does in a play: which pod it tries next, and the node that it picks.
 
 use crate::cluster::ids::NodeId;
-use crate::findings::gap::{Class, Gap};
+use crate::document::gap::{Class, Gap};
 use crate::kubernetes::scheduling::{self, Decision, Incoming, NodeSet, Prepared};
 use crate::simulation::chooser::Chooser;
 use crate::simulation::ids::{ControllerId, ReplacementId};

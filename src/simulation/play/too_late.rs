@@ -4,7 +4,7 @@
 //! It does not wait for that pod's replacement either, before it retries or takes the next node
 //! (`k8s.io/kubectl/pkg/drain/drain.go`, evictPods and deletePods).
 
-use crate::findings::gap::Class;
+use crate::document::gap::Class;
 use crate::simulation::ids::{BackendId, CandidateId};
 use crate::simulation::model::count;
 use crate::simulation::state::State;

@@ -1,6 +1,6 @@
 //! What a play shows. Plays by chance go on until they show no new fact.
 
-use crate::findings::outcome::DrainOutcome;
+use crate::document::outcome::DrainOutcome;
 use crate::simulation::ids::{BackendId, CandidateId, ControllerId, WorkloadId};
 use crate::simulation::model::Model;
 use crate::simulation::state::{Low, Progress, State};

@@ -1,6 +1,6 @@
 //! How many pods are Ready, and what the budgets allow by it.
 
-use crate::findings::gap::Class;
+use crate::document::gap::Class;
 use crate::kubernetes::disruption::Counted;
 use crate::kubernetes::eviction::{self, Allowance};
 

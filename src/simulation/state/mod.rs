@@ -9,8 +9,8 @@ use std::collections::BTreeSet;
 use serving::answering;
 
 use crate::cluster::ids::NodeId;
-use crate::findings::gap::Class;
-use crate::findings::outcome::DrainOutcome;
+use crate::document::gap::Class;
+use crate::document::outcome::DrainOutcome;
 use crate::kubernetes::eviction::Allowance;
 use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::scheduling::{

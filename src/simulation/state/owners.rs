@@ -1,7 +1,7 @@
 //! What the owners of evicted pods do: replace them, in their order, or not.
 
 use crate::cluster::objects::Pod;
-use crate::findings::gap::Class;
+use crate::document::gap::Class;
 use crate::kubernetes::creation::quota::Charge;
 use crate::kubernetes::scheduling::NodeSet;
 use crate::kubernetes::workloads::{Owner, When, job, replica_set, stateful_set};

@@ -1,6 +1,6 @@
 //! Who answers webhooks, and what is refused where nobody does.
 
-use crate::findings::gap::Class;
+use crate::document::gap::Class;
 
 use super::super::api_call::ApiCall;
 use super::super::ids::{CandidateId, ControllerId, WebhookId};

@@ -1,6 +1,6 @@
 //! Affinities that a template drops, or that take a default's place.
 
-use crate::findings::codes::Code;
+use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::values::{affinity_setting, preferred_apart, selector};
 use crate::values::reader::{Data, Node};

@@ -1,6 +1,6 @@
 //! The operator's keys beside the place where GPUStack's own chart has them.
 
-use crate::findings::codes::Code;
+use crate::document::codes::Code;
 use crate::gpustack::setting::CARRIED_BELOW;
 use crate::values::chart::Of;
 

@@ -1,6 +1,6 @@
 //! Budgets that never allow an eviction, or that the API server refuses.
 
-use crate::findings::codes::Code;
+use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::setting::Setting;
 use crate::gpustack::values::budget_setting;

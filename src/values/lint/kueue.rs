@@ -1,7 +1,7 @@
 //! Kueue's own configuration, which is a text within the values; and the elections that settings
 //! switch off.
 
-use crate::findings::codes::Code;
+use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
 use crate::values::reader::{Data, Entry, Node, Values};
 use crate::values::source::{Source, Spot};

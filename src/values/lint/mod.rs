@@ -17,8 +17,8 @@ mod tolerations;
 
 use crate::cluster::objects::{self, PodSpec};
 use crate::cluster::snapshot::Snapshot;
-use crate::findings::codes::Code;
-use crate::findings::finding::Severity;
+use crate::document::codes::Code;
+use crate::document::finding::Severity;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::setting::{Home, Setting};
 use crate::gpustack::values::{HOST_NAME, TOLERATED};

@@ -1,6 +1,6 @@
 //! Numbers of replicas that do not go with the nodes, the ports or the rollout.
 
-use crate::findings::codes::Code;
+use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install;
 use crate::gpustack::setting::Setting;

@@ -1,7 +1,7 @@
 //! Keys that nothing reads, and values of a wrong type.
 
 use crate::cluster::connect::closest;
-use crate::findings::codes::Code;
+use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::setting::quoted;
 use crate::values::keys::{self, KEYS, Takes};

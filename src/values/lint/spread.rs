@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use crate::cluster::objects;
 use crate::cluster::objects::{LabelSelector, StringMap};
-use crate::findings::codes::Code;
+use crate::document::codes::Code;
 use crate::gpustack::components::{COMPONENT, ComponentId, INSTANCE, NAME, PART_OF};
 use crate::gpustack::setting::{Value, flow, map};
 use crate::gpustack::values::HOST_NAME;
@@ -324,7 +324,7 @@ pub(super) fn apart(chart: &Chart<'_>, id: ComponentId) -> Apart {
         });
         let faulty = misspelt
             || selector_fault(chart, id, "", item)
-                .is_some_and(|fault| fault.severity > crate::findings::finding::Severity::Info);
+                .is_some_and(|fault| fault.severity > crate::document::finding::Severity::Info);
         if !faulty {
             return Apart::Surely;
         }

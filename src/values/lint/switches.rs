@@ -1,6 +1,6 @@
 //! Components that are switched off: an upgrade deletes them.
 
-use crate::findings::codes::Code;
+use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
 use crate::values::reader::{Data, Node};
 

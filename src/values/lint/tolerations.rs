@@ -1,6 +1,6 @@
 //! Tolerations that send pods back to a drained node, or that take the default ones' place.
 
-use crate::findings::codes::Code;
+use crate::document::codes::Code;
 use crate::gpustack::setting::{Setting, map};
 use crate::gpustack::values::{TOLERATED, tolerations_setting};
 use crate::values::reader::Node;

@@ -1,0 +1,186 @@
+//! For how long a drainer waits, where an object of the cluster says so: the table has only defaults.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use crate::cluster::connect::flags::go_duration;
+use crate::cluster::kinds::Kind;
+use crate::cluster::objects::{DaemonSet, Node};
+use crate::cluster::snapshot::{Scope, Snapshot};
+
+use super::entry::{Drainer, End, Limit};
+
+const MACHINE: &str = "cluster.x-k8s.io/machine";
+const MACHINE_NAMESPACE: &str = "cluster.x-k8s.io/cluster-namespace";
+
+/// The drainer as it is set for these nodes. Of several it waits as long as for the most patient one.
+pub fn as_set(drainer: &Drainer, snapshot: &Snapshot, nodes: &[String]) -> Drainer {
+    let nodes = nodes.iter().filter_map(|name| snapshot.nodes.find("", name));
+    let limits: Option<Vec<Duration>> = nodes.map(|node| limit(drainer, snapshot, node)).collect();
+    let Some(longest) = limits.as_ref().and_then(|limits| limits.iter().max()) else {
+        return *drainer;
+    };
+    // What was assumed of it is known.
+    let known = Drainer { open: &[], ..*drainer };
+    if limits.iter().flatten().any(Duration::is_zero) {
+        return known;
+    }
+    let end = match drainer.limit {
+        Limit::DaemonSet { force, .. } if !flagged(drainer, snapshot, force) => End::Skips,
+        _ => End::Breaks,
+    };
+    Drainer { patience: Some(longest.as_secs().div_ceil(60)), end, settings: &[], ..known }
+}
+
+/// Where it is set for how long these nodes are drained, besides what is read in any case.
+pub fn set_in(snapshot: &Snapshot, nodes: &[String]) -> Vec<(Kind, Scope)> {
+    let nodes: Vec<&Node> = nodes.iter().filter_map(|name| snapshot.nodes.find("", name)).collect();
+    let claims =
+        nodes.iter().any(|node| node.metadata.labels.text("karpenter.sh/nodepool").is_some());
+    let namespaces: BTreeSet<&str> =
+        nodes.iter().filter_map(|node| node.metadata.annotations.text(MACHINE_NAMESPACE)).collect();
+    let machines =
+        namespaces.into_iter().map(|name| (Kind::Machine, Scope::Namespace(name.to_owned())));
+    claims.then_some((Kind::NodeClaim, Scope::Cluster)).into_iter().chain(machines).collect()
+}
+
+/// For how long this node is drained; zero where nothing ends it, `None` where that was not read.
+fn limit(drainer: &Drainer, snapshot: &Snapshot, node: &Node) -> Option<Duration> {
+    let read = |text: &str| match text {
+        "" => Some(Duration::ZERO),
+        text => go_duration(text),
+    };
+    match drainer.limit {
+        Limit::Fixed => None,
+        Limit::NodeClaim => {
+            let mut claims = snapshot.node_claims.seen().iter();
+            let claim = claims.find(|claim| claim.status.node_name == node.metadata.name)?;
+            read(&claim.spec.termination_grace_period)
+        }
+        Limit::Machine => {
+            let annotation = |key: &str| node.metadata.annotations.text(key);
+            let (namespace, name) = (annotation(MACHINE_NAMESPACE)?, annotation(MACHINE)?);
+            let spec = &snapshot.machines.find(namespace, name)?.spec;
+            match u64::try_from(spec.deletion.node_drain_timeout_seconds) {
+                Ok(seconds) if seconds > 0 => Some(Duration::from_secs(seconds)),
+                _ => read(&spec.node_drain_timeout),
+            }
+        }
+        Limit::DaemonSet { name, flag, .. } => {
+            read(values(set(snapshot, name)?, flag).last().unwrap_or(&""))
+        }
+    }
+}
+
+fn set<'s>(snapshot: &'s Snapshot, name: &str) -> Option<&'s DaemonSet> {
+    snapshot.daemon_sets.seen().iter().find(|set| set.metadata.name.contains(name))
+}
+
+fn words(set: &DaemonSet) -> Vec<&str> {
+    let containers = set.spec.template.spec.containers.iter();
+    let words = containers.flat_map(|container| container.command.iter().chain(&container.args));
+    words.map(String::as_str).collect()
+}
+
+/// The values that a flag is given, in their order.
+fn values<'s>(set: &'s DaemonSet, flag: &str) -> Vec<&'s str> {
+    let words = words(set);
+    let values =
+        words.iter().enumerate().filter_map(|(place, word)| match word.strip_prefix(flag)? {
+            "" => words.get(place + 1).copied(),
+            rest => rest.strip_prefix('='),
+        });
+    values.collect()
+}
+
+/// The same of the drainer's own DaemonSet, if it has one.
+pub fn flag_values<'s>(drainer: &Drainer, snapshot: &'s Snapshot, flag: &str) -> Vec<&'s str> {
+    let Limit::DaemonSet { name, .. } = drainer.limit else { return Vec::new() };
+    set(snapshot, name).map_or_else(Vec::new, |set| values(set, flag))
+}
+
+fn flagged(drainer: &Drainer, snapshot: &Snapshot, flag: &str) -> bool {
+    let Limit::DaemonSet { name, .. } = drainer.limit else { return false };
+    set(snapshot, name).is_some_and(|set| {
+        words(set).iter().any(|word| *word == flag || *word == format!("{flag}=true"))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::catalog::drainers::named;
+    use crate::kubernetes::testing::snapshot;
+
+    /// Patience in minutes, what comes then, and whether something is still assumed.
+    fn set(by: &str, nodes: &[&str], objects: &str) -> (Option<u64>, End, bool) {
+        let nodes: Vec<String> = nodes.iter().map(|node| (*node).to_owned()).collect();
+        let drainer = as_set(named(by).unwrap(), &snapshot(objects), &nodes);
+        (drainer.patience, drainer.end, !drainer.open.is_empty())
+    }
+
+    #[test]
+    fn karpenter_waits_as_long_as_the_node_claims_say() {
+        let cluster = "
+{apiVersion: v1, kind: Node, metadata: {name: a}}
+---
+{apiVersion: v1, kind: Node, metadata: {name: b}}
+---
+{apiVersion: v1, kind: Node, metadata: {name: c}}
+---
+{apiVersion: v1, kind: Node, metadata: {name: unread}}
+---
+{apiVersion: karpenter.sh/v1, kind: NodeClaim, metadata: {name: pool-1}, spec: {terminationGracePeriod: 1h}, status: {nodeName: a}}
+---
+{apiVersion: karpenter.sh/v1, kind: NodeClaim, metadata: {name: pool-2}, spec: {terminationGracePeriod: 90s}, status: {nodeName: b}}
+---
+{apiVersion: karpenter.sh/v1, kind: NodeClaim, metadata: {name: pool-3}, status: {nodeName: c}}
+";
+        assert_eq!(set("karpenter", &["a"], cluster), (Some(60), End::Breaks, false));
+        assert_eq!(set("karpenter", &["b"], cluster), (Some(2), End::Breaks, false));
+        assert_eq!(set("karpenter", &["a", "b"], cluster), (Some(60), End::Breaks, false));
+        assert_eq!(set("karpenter", &["a", "c"], cluster), (None, End::Never, false));
+        assert_eq!(set("karpenter", &["a", "unread"], cluster), (None, End::Never, true));
+        assert_eq!(set("karpenter-drift", &["a"], cluster), (Some(60), End::Breaks, false));
+        assert_eq!(set("karpenter-drift", &["c"], cluster), (Some(0), End::Skips, false));
+        assert_eq!(set("eks", &["a"], cluster), (Some(15), End::Fails, true));
+    }
+
+    #[test]
+    fn cluster_api_waits_as_long_as_the_machines_say() {
+        let node = |name: &str| {
+            format!(
+                "{{apiVersion: v1, kind: Node, metadata: {{name: {name}, annotations: {{cluster.x-k8s.io/machine: m-{name}, cluster.x-k8s.io/cluster-namespace: fleet}}}}}}\n---\n"
+            )
+        };
+        let cluster = ["a", "b", "c", "d"].map(node).concat()
+            + "
+{apiVersion: cluster.x-k8s.io/v1beta1, kind: Machine, metadata: {name: m-a, namespace: fleet}, spec: {nodeDrainTimeout: 10m}}
+---
+{apiVersion: cluster.x-k8s.io/v1beta2, kind: Machine, metadata: {name: m-b, namespace: fleet}, spec: {deletion: {nodeDrainTimeoutSeconds: 600}}}
+---
+{apiVersion: cluster.x-k8s.io/v1beta1, kind: Machine, metadata: {name: m-c, namespace: fleet}, spec: {nodeDrainTimeout: 0s}}
+";
+        assert_eq!(set("cluster-api", &["a"], &cluster), (Some(10), End::Breaks, false));
+        assert_eq!(set("cluster-api", &["b"], &cluster), (Some(10), End::Breaks, false));
+        assert_eq!(set("cluster-api", &["c"], &cluster), (None, End::Never, false));
+        assert_eq!(set("cluster-api", &["d"], &cluster), (None, End::Never, true));
+    }
+
+    #[test]
+    fn kured_waits_as_long_as_its_flags_say() {
+        let cluster = |flags: &str| {
+            format!(
+                "{{apiVersion: v1, kind: Node, metadata: {{name: a}}}}\n---\n{{apiVersion: apps/v1, kind: DaemonSet, metadata: {{name: kured, namespace: kube-system}}, spec: {{template: {{spec: {{containers: [{{name: kured, command: [/usr/bin/kured], args: [{flags}]}}]}}}}}}}}"
+            )
+        };
+        let kured = |flags: &str| set("kured", &["a"], &cluster(flags));
+        assert_eq!(kured(""), (None, End::Never, false));
+        assert_eq!(kured("--drain-timeout=15m"), (Some(15), End::Skips, false));
+        assert_eq!(kured("--drain-timeout, 15m"), (Some(15), End::Skips, false));
+        assert_eq!(kured("--drain-timeout=15m, --force-reboot"), (Some(15), End::Breaks, false));
+        assert_eq!(kured("--drain-timeout=0"), (None, End::Never, false));
+        let none = "{apiVersion: v1, kind: Node, metadata: {name: a}}";
+        assert_eq!(set("kured", &["a"], none), (None, End::Never, true));
+    }
+}

@@ -1,0 +1,366 @@
+//! The way of every question to its answer.
+
+use std::path::Path;
+
+use crate::checks::assessed::Request;
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::files::{self, InputError};
+use crate::cluster::kinds::Kind;
+use crate::cluster::snapshot::{Assumed, NotRead, Reason, Snapshot};
+use crate::document::accepted::Accepted;
+use crate::document::finding::Verdict;
+use crate::document::kubectl::Kubectl;
+use crate::gpustack::install::{self, Found};
+use crate::gpustack::serving;
+use crate::inference;
+use crate::remediation::what_if;
+use crate::render::changes::Compared;
+use crate::render::page::{Page, Report};
+
+use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::{FailOn, OutputFlags, SourceFlags};
+use crate::commands::common::rights::{self, Rights};
+use crate::commands::common::{installs, metrics, output, since, watch};
+use crate::commands::reading;
+
+/// What the way to an answer needs to know of the flags.
+#[derive(Clone, Copy, Debug)]
+pub struct Given<'a> {
+    /// Where the objects come from.
+    pub source: &'a SourceFlags,
+    /// Changes of the cluster for which it answers.
+    pub with: &'a [String],
+    /// Helm release of the install that is meant.
+    pub release: Option<&'a str>,
+    /// How the answer is printed.
+    pub output: &'a OutputFlags,
+    /// Findings that are shown, but ignored in the verdict.
+    pub accept: &'a [Accepted],
+    /// From which verdict on the exit code is 1; `None`: from none.
+    pub fail_on: Option<FailOn>,
+    /// Whether it is answered again whenever the answer changes.
+    pub watch: bool,
+    /// An earlier answer, or the cluster as it was: only what differs is told.
+    pub since: Option<&'a Path>,
+    /// Where its metrics are written to, too.
+    pub metrics_to: Option<&'a str>,
+}
+
+/// A question about a cluster.
+pub trait Question {
+    /// The answer.
+    type Document: Report;
+
+    /// What the command is called.
+    const NAME: &'static str;
+
+    /// Whether it foretells a drain. Then files that are not the whole cluster, as they claim, may
+    /// still prove something, and what a server refuses is supposed to be as running pods tell;
+    /// elsewhere both are said.
+    const FORETELLS: bool = false;
+
+    /// Whether it is about an install, so that it must know which where there are several.
+    const ABOUT_INSTALL: bool = true;
+
+    /// Its flags.
+    fn given(&self) -> Given<'_>;
+
+    /// What it may list.
+    fn rights(&self) -> Rights;
+
+    /// The words behind the command that ask the same again.
+    fn words(&self) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// Whether there is no answer without an install.
+    fn needs_install(&self) -> bool {
+        false
+    }
+
+    /// Refuses what nobody can answer, before anything is read.
+    fn refuse(&self, _connection: &ConnectionFlags) -> impl Future<Output = Result<(), Failure>> {
+        async { Ok(()) }
+    }
+
+    /// Reads what it needs of the cluster.
+    fn read(&self, connection: &ConnectionFlags)
+    -> impl Future<Output = Result<Snapshot, Failure>>;
+
+    /// Where the install is looked for; `None`: everywhere.
+    fn namespace(&self, snapshot: &Snapshot, connection: &ConnectionFlags) -> Option<String> {
+        reading::views::namespace_of(snapshot, connection)
+    }
+
+    /// The document, and its verdict.
+    ///
+    /// # Errors
+    /// What it names is not there.
+    fn assess(
+        &self,
+        snapshot: &Snapshot,
+        found: &Found<'_>,
+        request: &Request,
+    ) -> Result<(Self::Document, Verdict), Failure>;
+}
+
+/// Answers a question; the result is the exit code.
+///
+/// # Errors
+/// A wrong question; no install where one is needed; a cluster or file that cannot be read.
+pub async fn run<Q: Question>(question: &Q, connection: &ConnectionFlags) -> Result<u8, Failure> {
+    let given = question.given();
+    if given.source.explain_rbac {
+        let kubectl = Kubectl::new(connection.repeat());
+        let rights = match given.with.is_empty() {
+            true => question.rights(),
+            false => reading::whole::rights(),
+        };
+        return rights::print(Q::NAME, &rights, connection.namespace.as_deref(), &kubectl);
+    }
+    if given.fail_on == Some(FailOn::New) && given.since.is_none() {
+        let hint = "give --since FILE: what the same command printed with -o json".to_owned();
+        return Err(Failure::usage("`--fail-on new` needs something to compare with", Some(hint)));
+    }
+    question.refuse(connection).await?;
+    let request = request(question, connection);
+    if given.watch {
+        return watch::run(question, connection, &request).await;
+    }
+    let (document, verdict) = once(question, connection, &request, &mut None).await?;
+    if let Some(target) = given.metrics_to {
+        metrics::deliver(&document, Q::NAME, target).await?;
+    }
+    let mut exit = exit(verdict, given.fail_on);
+    match given.since {
+        Some(file) => {
+            let (changes, open) = since::changes(question, connection, &request, &document, file)?;
+            if given.fail_on == Some(FailOn::New) {
+                exit = match (changes.new.is_empty(), open) {
+                    (false, _) => 1,
+                    (true, true) => 3,
+                    (true, false) => 0,
+                };
+            }
+            output::print(&Compared::new(&document, &changes), given.output)?;
+        }
+        None => output::print(&document, given.output)?,
+    }
+    output::note_unmatched(given.accept, &document);
+    Ok(exit)
+}
+
+/// What is asked, with how the user reaches the cluster.
+fn request<Q: Question>(question: &Q, connection: &ConnectionFlags) -> Request {
+    let kubectl = Kubectl::new(connection.repeat());
+    Request {
+        accept: question.given().accept.to_vec(),
+        kubectl: kubectl.asking(std::iter::once(Q::NAME.to_owned()).chain(question.words())),
+        all: !question.needs_install(),
+        namespace: connection.namespace.clone(),
+    }
+}
+
+/// The answer as a person would read it.
+///
+/// # Errors
+/// As [`run`].
+pub async fn page<Q: Question>(
+    question: &Q,
+    connection: &ConnectionFlags,
+) -> Result<Page, Failure> {
+    question.refuse(connection).await?;
+    let request = request(question, connection);
+    let (document, _) = once(question, connection, &request, &mut None).await?;
+    Ok(document.page(false))
+}
+
+/// 0 where it could answer, unless that is asked to fail.
+pub fn exit(verdict: Verdict, fail_on: Option<FailOn>) -> u8 {
+    match (verdict, fail_on) {
+        (Verdict::Unknown, _) => 3,
+        (_, Some(FailOn::Never)) => 0,
+        (Verdict::Unsafe, Some(_)) | (Verdict::AtRisk, Some(FailOn::AtRisk)) => 1,
+        _ => 0,
+    }
+}
+
+/// Release and namespace of the install that was chosen, where there are several.
+pub type Chosen = Option<(String, String)>;
+
+/// Reads once, and answers.
+///
+/// # Errors
+/// As [`run`].
+pub async fn once<Q: Question>(
+    question: &Q,
+    connection: &ConnectionFlags,
+    request: &Request,
+    chosen: &mut Chosen,
+) -> Result<(Q::Document, Verdict), Failure> {
+    let Given { source, with, .. } = question.given();
+    let snapshot = match (source.filename.is_empty(), with.is_empty()) {
+        (true, true) => question.read(connection).await?,
+        // On what a changed cluster hangs is not known before.
+        (true, false) => reading::whole::read(connection).await?,
+        (false, _) => reading::from_files_in_part(source)?,
+    };
+    assess(question, snapshot, with, connection, request, chosen)
+}
+
+/// Answers from what was read, with these changes.
+///
+/// # Errors
+/// As [`run`].
+pub fn assess<Q: Question>(
+    question: &Q,
+    mut snapshot: Snapshot,
+    with: &[String],
+    connection: &ConnectionFlags,
+    request: &Request,
+    chosen: &mut Chosen,
+) -> Result<(Q::Document, Verdict), Failure> {
+    let contradiction = snapshot.contradiction.take();
+    if let Some(error) = contradiction.as_ref().filter(|_| !Q::FORETELLS) {
+        return Err(error.clone().into());
+    }
+    if Q::FORETELLS || !snapshot.refused() {
+        inference::assume(&mut snapshot);
+    }
+    let mut judge = |snapshot: &Snapshot| judge(question, snapshot, connection, request, chosen);
+    let (document, verdict) = match with.is_empty() {
+        true => judge(&snapshot)?,
+        false => with_changes(&snapshot, with, if Q::FORETELLS { DRAWS } else { 1 }, judge)?,
+    };
+    proven(contradiction, verdict)?;
+    Ok((document, verdict))
+}
+
+/// In so many placements of its pods a changed cluster has to be safe.
+const DRAWS: usize = 8;
+
+/// The answer for the changed cluster. It is safe only if no placement that chance may bring is worse.
+fn with_changes<D>(
+    snapshot: &Snapshot,
+    with: &[String],
+    draws: usize,
+    mut judge: impl FnMut(&Snapshot) -> Result<(D, Verdict), Failure>,
+) -> Result<(D, Verdict), Failure> {
+    let changed = |draw| what_if::changed(snapshot.clone(), with, draw);
+    let cluster = changed(0).map_err(|why| Failure::usage(why, None))?;
+    let first = judge(&cluster)?;
+    if first.1 != Verdict::Safe {
+        return Ok(first);
+    }
+    for mut other in (1..draws).filter_map(|draw| changed(draw).ok()) {
+        if other.pods.seen().iter().eq(cluster.pods.seen().iter()) {
+            continue;
+        }
+        let what = "the worst placement of pods that this may lead to".to_owned();
+        other.assumed.push(Assumed { what, why: "follows from --with".to_owned(), given: true });
+        let answer = judge(&other)?;
+        if answer.1 != Verdict::Safe {
+            return Ok(answer);
+        }
+    }
+    Ok(first)
+}
+
+/// Finds the install that is meant, and answers.
+fn judge<Q: Question>(
+    question: &Q,
+    snapshot: &Snapshot,
+    connection: &ConnectionFlags,
+    request: &Request,
+    chosen: &mut Chosen,
+) -> Result<(Q::Document, Verdict), Failure> {
+    let (release, namespace) = match chosen {
+        Some((release, namespace)) => (Some(release.as_str()), Some(namespace.clone())),
+        None => (question.given().release, question.namespace(snapshot, connection)),
+    };
+    let mut found = match Q::ABOUT_INSTALL {
+        true => install::find(snapshot, release, namespace.as_deref()),
+        false => Found::None,
+    };
+    if let Found::Several(installs) = found {
+        let install = installs::which(installs)?;
+        *chosen = Some((install.release.to_owned(), install.namespace.to_owned()));
+        found = Found::One(install);
+    } else if question.needs_install() {
+        match &found {
+            Found::None
+                if release.is_none() && namespace.is_none() && serving::is_there(snapshot) =>
+            {
+                return Err(workers_alone());
+            }
+            Found::None => return Err(no_install(release, namespace.as_deref())),
+            Found::Unknown(missing) => return Err(cannot_look(missing)),
+            Found::One(_) | Found::Several(_) => {}
+        }
+    }
+    question.assess(snapshot, &found, request)
+}
+
+/// Files that are not the whole cluster, as they claim, answer only what more of them cannot
+/// change.
+fn proven(contradiction: Option<InputError>, verdict: Verdict) -> Result<(), Failure> {
+    match contradiction {
+        Some(error) if verdict != Verdict::Unsafe => Err(error.into()),
+        Some(error) => {
+            crate::tell!("{}", Failure::from(error).warning());
+            Ok(())
+        }
+        None => Ok(()),
+    }
+}
+
+/// There is no install where one was looked for.
+pub fn no_install(release: Option<&str>, namespace: Option<&str>) -> Failure {
+    let release = release.map(|release| format!(" of release {release}")).unwrap_or_default();
+    let place = namespace.map_or_else(
+        || "in the cluster".to_owned(),
+        |namespace| format!("in namespace {namespace}"),
+    );
+    Failure::unreadable(
+        format!("there is no GPUStack installation{release} {place}"),
+        Some(
+            "add -A to look at every workload; or say where GPUStack is, with -n NAMESPACE and \
+            --release NAME"
+                .to_owned(),
+        ),
+    )
+}
+
+/// GPUStack's server is elsewhere, and its operator is not installed.
+fn workers_alone() -> Failure {
+    Failure::unreadable(
+        "only GPUStack's workers run in this cluster, and they have no replicas to place"
+            .to_owned(),
+        Some(
+            "drain-preflight NODE says what a drain does to its models; -A looks at every workload"
+                .to_owned(),
+        ),
+    )
+}
+
+fn cannot_look(missing: &NotRead) -> Failure {
+    let hint = match missing.reason {
+        Reason::NotInFiles
+        | Reason::OneNamespace
+        | Reason::OneNode
+        | Reason::NotWhole
+        | Reason::Cut
+        | Reason::NoStatus => {
+            format!(
+                "capture them, too: {}",
+                files::capture_command(&[Kind::Node, Kind::Pod, Kind::Deployment])
+            )
+        }
+        Reason::Forbidden => {
+            "say where it is with -n NAMESPACE; permission to list deployments there is needed"
+                .to_owned()
+        }
+        Reason::NotAsked | Reason::Failed(_) => "say where it is with -n NAMESPACE".to_owned(),
+    };
+    Failure::unreadable(format!("cannot look for the GPUStack installation: {missing}"), Some(hint))
+}

@@ -1,0 +1,142 @@
+//! The flags of `kubectl drain`.
+
+use std::time::Duration;
+
+use clap::{ArgAction, Args};
+
+use crate::cluster::connect::flags::go_duration;
+use crate::cluster::objects::LabelSelector;
+use crate::kubernetes::drain::DrainFlags;
+use crate::kubernetes::selectors;
+
+use crate::commands::common::failure::Failure;
+
+/// What kubectl asks for at once, if nothing else is said (`k8s.io/kubectl/pkg/cmd/util/helpers.go`,
+/// DefaultChunkSize).
+const CHUNK_SIZE: i64 = 500;
+
+/// The flags of `kubectl drain`, with its meanings; two of them are on by default.
+#[derive(Args, Clone, Debug)]
+#[command(next_help_heading = "As kubectl drain's")]
+pub struct KubectlDrainFlags {
+    /// Remove pods that have no controller, too
+    #[arg(long, action = ArgAction::Set, num_args = 0..=1, require_equals = true, default_value_t = false, default_missing_value = "true",
+          hide_default_value = true, hide_possible_values = true, value_name = "BOOL")]
+    pub force: bool,
+
+    /// Leave DaemonSet pods in place; on by default; =false turns it off
+    #[arg(long, action = ArgAction::Set, num_args = 0..=1, require_equals = true, default_value_t = true, default_missing_value = "true",
+          hide_default_value = true, hide_possible_values = true, value_name = "BOOL")]
+    pub ignore_daemonsets: bool,
+
+    /// Remove pods with emptyDir volumes, too; on by default; =false turns it off
+    #[arg(long, action = ArgAction::Set, num_args = 0..=1, require_equals = true, default_value_t = true, default_missing_value = "true",
+          hide_default_value = true, hide_possible_values = true, value_name = "BOOL")]
+    pub delete_emptydir_data: bool,
+
+    /// Seconds that each pod gets to terminate; negative: as its spec says
+    #[arg(long, default_value_t = -1, allow_negative_numbers = true, value_name = "SECONDS")]
+    pub grace_period: i64,
+
+    /// When to give up on a node, such as 5m; 0: never
+    #[arg(long, default_value = "0s", value_parser = duration, value_name = "DURATION")]
+    pub timeout: Duration,
+
+    /// Delete pods instead of evicting them. This bypasses PodDisruptionBudgets
+    #[arg(long, action = ArgAction::Set, num_args = 0..=1, require_equals = true, default_value_t = false, default_missing_value = "true",
+          hide_default_value = true, hide_possible_values = true, value_name = "BOOL")]
+    pub disable_eviction: bool,
+
+    /// Only pods with these labels
+    #[arg(long, value_name = "SELECTOR")]
+    pub pod_selector: Option<String>,
+
+    /// Drain nothing; with =server, also have the API server try each eviction and each replacement,
+    /// which it does not store
+    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_parser = ["client", "server"],
+          hide_possible_values = true, value_name = "HOW")]
+    pub dry_run: Option<String>,
+
+    /// Taken as kubectl has it, for its own list of the node's pods
+    #[arg(long, default_value_t = CHUNK_SIZE, allow_negative_numbers = true, hide_default_value = true, value_name = "COUNT")]
+    pub chunk_size: i64,
+
+    /// Pass over pods that have been terminating for longer than this many seconds; 0: never
+    #[arg(long, default_value_t = 0, value_name = "SECONDS")]
+    pub skip_wait_for_delete_timeout: i64,
+}
+
+impl KubectlDrainFlags {
+    /// The flags as rules read them.
+    ///
+    /// # Errors
+    /// A pod selector that does not parse.
+    pub fn flags(&self) -> Result<DrainFlags, Failure> {
+        Ok(DrainFlags {
+            force: self.force,
+            ignore_daemonsets: self.ignore_daemonsets,
+            delete_emptydir_data: self.delete_emptydir_data,
+            grace_period: self.grace_period,
+            timeout: Some(self.timeout).filter(|timeout| !timeout.is_zero()),
+            disable_eviction: self.disable_eviction,
+            pod_selector: self
+                .pod_selector
+                .as_deref()
+                .filter(|text| !text.is_empty())
+                .map(selector)
+                .transpose()
+                .map_err(|error| Failure::usage(format!("--pod-selector: {error}"), None))?,
+            skip_wait_for_delete_timeout: self.skip_wait_for_delete_timeout,
+            unlike_kubectl: None,
+            in_parallel: false,
+        })
+    }
+
+    /// Whether the API server is asked to try the drain.
+    pub fn asks_server(&self) -> bool {
+        self.dry_run.as_deref() == Some("server")
+    }
+
+    /// The flags as words of a command line; those at kubectl's own defaults are left out.
+    pub fn words(&self) -> Vec<String> {
+        let mut words = Vec::new();
+        let switches = [
+            (self.force, "--force"),
+            (self.ignore_daemonsets, "--ignore-daemonsets"),
+            (self.delete_emptydir_data, "--delete-emptydir-data"),
+            (self.disable_eviction, "--disable-eviction"),
+        ];
+        words.extend(switches.iter().filter(|(on, _)| *on).map(|(_, word)| (*word).to_owned()));
+        if self.grace_period >= 0 {
+            words.push(format!("--grace-period={}", self.grace_period));
+        }
+        if !self.timeout.is_zero() {
+            words.push(format!("--timeout={}s", self.timeout.as_secs_f64()));
+        }
+        if let Some(selector) = self.pod_selector.as_deref().filter(|text| !text.is_empty()) {
+            words.push(format!("--pod-selector={selector}"));
+        }
+        if self.chunk_size != CHUNK_SIZE {
+            words.push(format!("--chunk-size={}", self.chunk_size));
+        }
+        if self.skip_wait_for_delete_timeout > 0 {
+            words.push(format!(
+                "--skip-wait-for-delete-timeout={}",
+                self.skip_wait_for_delete_timeout
+            ));
+        }
+        words
+    }
+}
+
+/// Reads a label selector, as kubectl does.
+///
+/// # Errors
+/// It is none.
+pub fn selector(text: &str) -> Result<LabelSelector, String> {
+    selectors::parse(text).map_err(|error| error.to_string())
+}
+
+fn duration(text: &str) -> Result<Duration, String> {
+    go_duration(text).ok_or_else(|| format!("`{text}` is not a duration such as 30s, 5m or 1h30m"))
+}

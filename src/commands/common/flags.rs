@@ -1,0 +1,241 @@
+//! Flags that questions have in common.
+
+use std::path::PathBuf;
+
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use clap::{Args, ValueEnum};
+
+use crate::document::accepted::Accepted;
+use crate::document::codes::Code;
+
+use crate::commands::common::answer::Given;
+
+/// Where the objects come from, besides a live cluster.
+#[derive(Args, Clone, Debug, Default)]
+#[command(next_help_heading = "Source")]
+pub struct SourceFlags {
+    /// Read a file, a directory or - instead of a cluster
+    #[arg(short, long = "filename", value_name = "FILE", value_hint = clap::ValueHint::AnyPath)]
+    pub filename: Vec<PathBuf>,
+
+    /// Treat the files as the whole cluster
+    #[arg(long, requires = "filename")]
+    pub complete: bool,
+
+    /// Print the RBAC roles that this command needs, and exit
+    #[arg(long)]
+    pub explain_rbac: bool,
+}
+
+/// What is assumed of the cluster.
+#[derive(Args, Clone, Debug, Default)]
+#[command(next_help_heading = "Source")]
+pub struct WithFlags {
+    /// Assume a manifest or a kubectl command is applied
+    ///
+    /// You can repeat it.
+    #[arg(long, value_name = "FILE|COMMAND", value_hint = clap::ValueHint::AnyPath)]
+    pub with: Vec<String>,
+}
+
+/// Which install is meant.
+#[derive(Args, Clone, Debug, Default)]
+#[command(next_help_heading = "Source")]
+pub struct InstallFlags {
+    /// Helm release of the installation, where there are several
+    #[arg(long, value_name = "NAME")]
+    pub release: Option<String>,
+}
+
+/// How the answer is printed.
+#[derive(Args, Clone, Debug)]
+#[command(next_help_heading = "Output")]
+pub struct OutputFlags {
+    /// Print as wide, json, yaml, markdown, html, sh, …
+    #[arg(short, long, value_enum, default_value_t = Format::Table, value_name = "FORMAT")]
+    pub output: Format,
+
+    /// Leave the headers of tables out
+    #[arg(long)]
+    pub no_headers: bool,
+
+    /// When to use color
+    #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN")]
+    pub color: Color,
+
+    /// Print ASCII only
+    #[arg(long)]
+    pub ascii: bool,
+}
+
+/// A format.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub enum Format {
+    /// For people.
+    Table,
+    /// For people, with every pod, node and fact.
+    Wide,
+    /// For programs.
+    Json,
+    /// For programs and people.
+    Yaml,
+    /// Names alone, as kind/name, for xargs.
+    Name,
+    /// For a ticket.
+    Markdown,
+    /// One file for a browser or a printer, with every pod, node and fact.
+    Html,
+    /// Annotations of a GitHub workflow.
+    Github,
+    /// A script that does it: the plan of drain-plan, the way out of drain-preflight.
+    Sh,
+    /// Metrics of drain-preflight --each and of verify.
+    Prometheus,
+}
+
+impl Format {
+    /// Whether it prints ways out. To search for them takes longer than the rest of an answer.
+    pub fn shows_ways(self) -> bool {
+        !matches!(self, Self::Name | Self::Prometheus)
+    }
+}
+
+/// When to colour.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub enum Color {
+    /// On a terminal that wants it.
+    Auto,
+    /// In any case.
+    Always,
+    /// Never.
+    Never,
+}
+
+/// From which verdict on the exit code is 1.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub enum FailOn {
+    /// `at-risk` and `unsafe`.
+    AtRisk,
+    /// `unsafe` alone.
+    Unsafe,
+    /// Whatever is new since the answer that --since names.
+    New,
+    /// None: it exits 0 whenever it could answer.
+    Never,
+}
+
+/// Reads a verdict for `--fail-on` of a command without `--since`.
+pub fn verdict() -> impl TypedValueParser<Value = FailOn> {
+    let verdicts = FailOn::value_variants().iter().filter(|value| **value != FailOn::New);
+    PossibleValuesParser::new(verdicts.filter_map(FailOn::to_possible_value))
+        .map(|word| FailOn::from_str(&word, false).unwrap_or(FailOn::AtRisk))
+}
+
+/// What a daily check needs.
+#[derive(Args, Clone, Debug)]
+#[command(next_help_heading = "Every day")]
+pub struct RoutineFlags {
+    /// Show what is new and what is resolved since FILE, which is what the same command printed with -o
+    /// json, or a snapshot
+    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
+    pub since: Option<PathBuf>,
+
+    /// Also write the metrics of -o prometheus to a file for node-exporter, or put them to the
+    /// http:// address of a Pushgateway
+    #[arg(long, value_name = "FILE|URL", value_hint = clap::ValueHint::AnyPath)]
+    pub metrics_to: Option<String>,
+}
+
+/// Flags of every view.
+#[derive(Args, Clone, Debug)]
+#[command(
+    after_help = "Exit codes: 0 answered (with --fail-on: nothing that bad found); 1 --fail-on \
+        was met; 2 usage; 3 unknown, no installation, or the cluster or a file cannot be read."
+)]
+pub struct ViewFlags {
+    /// Watch for changes until you press Ctrl-C
+    #[arg(short, long)]
+    pub watch: bool,
+
+    /// Exit 1 on at-risk, unsafe or never
+    #[arg(long, value_parser = verdict(), value_name = "VERDICT", help_heading = "Verdict")]
+    pub fail_on: Option<FailOn>,
+
+    /// Ignore these findings in the verdict
+    ///
+    /// Separate several with commas.
+    #[arg(long, value_name = "CODE[=NAME]", value_parser = accepted, value_delimiter = ',', help_heading = "Verdict")]
+    pub accept: Vec<Accepted>,
+
+    /// Where the objects come from.
+    #[command(flatten)]
+    pub source: SourceFlags,
+
+    /// What is assumed.
+    #[command(flatten)]
+    pub with: WithFlags,
+
+    /// Which install.
+    #[command(flatten)]
+    pub install: InstallFlags,
+
+    /// How the answer is printed.
+    #[command(flatten)]
+    pub output: OutputFlags,
+}
+
+impl ViewFlags {
+    /// What the way to the answer needs of them.
+    pub fn given(&self) -> Given<'_> {
+        Given {
+            source: &self.source,
+            with: &self.with.with,
+            release: self.install.release.as_deref(),
+            output: &self.output,
+            accept: &self.accept,
+            fail_on: self.fail_on,
+            watch: self.watch,
+            since: None,
+            metrics_to: None,
+        }
+    }
+}
+
+/// Reads `CODE[=NAME]` of `--accept`.
+///
+/// # Errors
+/// There is no such code, or it cannot be accepted.
+pub fn accepted(text: &str) -> Result<Accepted, String> {
+    let (code, name) = match text.split_once('=') {
+        Some((code, name)) => (code, Some(name.to_owned())),
+        None => (text, None),
+    };
+    let code = self::code(code)?;
+    if code == Code::NotAssessed {
+        return Err("what is not known cannot be accepted: read it, or judge it by hand".to_owned());
+    }
+    if name.as_ref().is_some_and(String::is_empty) {
+        return Err("a name is missing after `=`".to_owned());
+    }
+    Ok(Accepted { code, name })
+}
+
+/// Reads a code, or says which one could be meant.
+///
+/// # Errors
+/// There is no such code.
+pub fn code(text: &str) -> Result<Code, String> {
+    text.parse().map_err(|()| {
+        let like: Vec<&str> = Code::like(text).into_iter().map(Code::as_str).collect();
+        match like.as_slice() {
+            [] => format!(
+                "there is no finding code `{text}`; `kubectl gpustack-ha explain` lists all"
+            ),
+            [one] => format!("there is no finding code `{text}`; did you mean {one}?"),
+            [others @ .., last] => format!(
+                "there is no finding code `{text}`; did you mean {} or {last}?",
+                others.join(", ")
+            ),
+        }
+    })
+}

@@ -1,0 +1,94 @@
+//! `--metrics-to`: metrics where Prometheus finds them, from a container with nothing else in it.
+
+use std::io::{self, Write};
+use std::path::Path;
+use std::time::Duration;
+
+use bytes::Bytes;
+use http::{Method, Request, Uri, header};
+use http_body_util::{BodyExt, Full};
+use hyper_util::client::legacy::Client;
+use hyper_util::rt::TokioExecutor;
+use tempfile::NamedTempFile;
+use tokio::time::timeout;
+
+use crate::render::page::Report;
+use crate::render::prometheus;
+use crate::text::harmless;
+
+use crate::commands::common::failure::Failure;
+
+/// How long a Pushgateway may take.
+const PATIENCE: Duration = Duration::from_secs(30);
+
+/// How much of its answer is repeated.
+const ANSWER: usize = 300;
+
+/// Writes the metrics of a document to a file, or puts them to a Pushgateway in place of those
+/// before.
+///
+/// # Errors
+/// The document has none, or they cannot be delivered.
+pub async fn deliver(document: &impl Report, command: &str, target: &str) -> Result<(), Failure> {
+    let Some(metrics) = document.metrics() else { return Err(none()) };
+    let mut text = Vec::new();
+    let failed = |error: String| {
+        let target = harmless(target, false);
+        Failure::unreadable(format!("cannot deliver the metrics to {target}: {error}"), None)
+    };
+    prometheus::write(&metrics, &mut text).map_err(|error| failed(error.to_string()))?;
+    match target.split_once("://") {
+        Some(("http", _)) => put(command, target, text).await.map_err(failed),
+        Some(_) => Err(Failure::usage(
+            "metrics are written to a file, or pushed to an http:// address",
+            None,
+        )),
+        None => replace(Path::new(target), &text).map_err(|error| failed(error.to_string())),
+    }
+}
+
+/// That a command has no metrics.
+pub fn none() -> Failure {
+    let hint = "ask `drain-preflight --each`, `verify` or `stuck`".to_owned();
+    Failure::usage("there are no metrics of this", Some(hint))
+}
+
+/// Writes a file whole or not at all, for everybody to read: node-exporter is another user.
+fn replace(path: &Path, text: &[u8]) -> io::Result<()> {
+    let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
+    let mut file = NamedTempFile::new_in(folder.unwrap_or(Path::new(".")))?;
+    file.write_all(text)?;
+    #[cfg(unix)]
+    file.as_file().set_permissions(std::os::unix::fs::PermissionsExt::from_mode(0o644))?;
+    file.persist(path).map(drop).map_err(io::Error::from)
+}
+
+/// Puts the text in place of the group's metrics (`prometheus/pushgateway`, `README.md`, PUT).
+async fn put(command: &str, target: &str, text: Vec<u8>) -> Result<(), String> {
+    let address: Uri = target.parse().map_err(|error| format!("{error}"))?;
+    let address = match address.path() {
+        "" | "/" => format!("{}/metrics/job/gpustack-ha-{command}", target.trim_end_matches('/')),
+        _ => target.to_owned(),
+    };
+    let request = Request::builder()
+        .method(Method::PUT)
+        .uri(address)
+        .header(header::CONTENT_TYPE, "text/plain; version=0.0.4")
+        .body(Full::new(Bytes::from(text)))
+        .map_err(|error| error.to_string())?;
+    let client = Client::builder(TokioExecutor::new()).build_http::<Full<Bytes>>();
+    let exchange = async {
+        let answer = client.request(request).await.map_err(|error| {
+            std::error::Error::source(&error).map_or(error.to_string(), ToString::to_string)
+        })?;
+        if answer.status().is_success() {
+            return Ok(());
+        }
+        let status = answer.status();
+        let body = answer.into_body().collect().await.map_err(|error| error.to_string())?;
+        let said =
+            String::from_utf8_lossy(&body.to_bytes()).chars().take(ANSWER).collect::<String>();
+        Err(format!("{status}: {}", harmless(said.trim(), false)))
+    };
+    timeout(PATIENCE, exchange).await.unwrap_or_else(|_| Err("no answer in time".to_owned()))
+}

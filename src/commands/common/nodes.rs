@@ -1,0 +1,105 @@
+//! Which nodes a question is about.
+
+use crate::cluster::connect::closest;
+use crate::cluster::files;
+use crate::cluster::objects::LabelSelector;
+use crate::cluster::snapshot::{Reason, Snapshot};
+use crate::kubernetes::selectors;
+
+use crate::commands::common::failure::Failure;
+
+/// The nodes named, or those with the labels; without either all of them.
+///
+/// # Errors
+/// There is no such node, or none was read.
+pub fn named(
+    names: &[String],
+    selector: Option<&LabelSelector>,
+    snapshot: &Snapshot,
+) -> Result<Vec<String>, Failure> {
+    let nodes = match snapshot.nodes.all() {
+        Ok(nodes) => nodes,
+        // Pods name theirs.
+        Err(_) if selector.is_none() && !snapshot.nodes.seen().is_empty() => snapshot.nodes.seen(),
+        Err(missing) => {
+            return Err(Failure::unreadable(
+                format!("no nodes to drain: {missing}"),
+                match missing.reason {
+                    Reason::NotInFiles
+                    | Reason::OneNamespace
+                    | Reason::OneNode
+                    | Reason::NotWhole
+                    | Reason::Cut
+                    | Reason::NoStatus => Some(format!(
+                        "capture what matters most: {}",
+                        files::capture_command(&files::MOST)
+                    )),
+                    Reason::Forbidden => Some(
+                        "permission to list nodes is needed: where a replacement fits is \
+                            unknown without it"
+                            .to_owned(),
+                    ),
+                    Reason::NotAsked | Reason::Failed(_) => None,
+                },
+            ));
+        }
+    };
+    if let Some(selector) = selector {
+        let chosen: Vec<String> = nodes
+            .iter()
+            .filter(|node| selectors::matches(selector, &node.metadata.labels))
+            .map(|node| node.metadata.name.clone())
+            .collect();
+        if chosen.is_empty() {
+            return Err(Failure::usage(
+                "the selector matches no node",
+                Some("see the labels: kubectl get nodes --show-labels".to_owned()),
+            ));
+        }
+        return Ok(chosen);
+    }
+    if names.is_empty() && nodes.is_empty() {
+        return Err(Failure::unreadable("there are no nodes", None));
+    }
+    let mut chosen: Vec<String> = Vec::new();
+    if names.is_empty() {
+        chosen.extend(nodes.iter().map(|node| node.metadata.name.clone()));
+    }
+    for name in plain(names) {
+        if snapshot.nodes.find("", &name).is_none() {
+            if nodes.is_empty() {
+                return Err(Failure::unreadable(
+                    format!("there is no node {name}: there are no nodes at all"),
+                    None,
+                ));
+            }
+            let hint = match closest(&name, nodes.iter().map(|node| node.metadata.name.as_str())) {
+                Some(meant) => format!("did you mean {meant}?"),
+                None => format!(
+                    "there are: {}",
+                    crate::checks::listed(
+                        &nodes.iter().map(|node| node.metadata.name.clone()).collect::<Vec<_>>()
+                    )
+                ),
+            };
+            let what = match snapshot.nodes.all() {
+                Ok(_) => format!("there is no node {name}"),
+                Err(missing) => format!("{missing}, and no pod that is on {name}"),
+            };
+            return Err(Failure::usage(what, Some(hint)));
+        }
+        if !chosen.contains(&name) {
+            chosen.push(name);
+        }
+    }
+    Ok(chosen)
+}
+
+/// The names given, without `node/`.
+pub fn plain(names: &[String]) -> Vec<String> {
+    let without = |name: &String| {
+        let mut prefixes = ["node/", "nodes/", "no/"].iter();
+        prefixes.find_map(|prefix| name.strip_prefix(prefix)).unwrap_or(name).to_owned()
+    };
+    names.iter().map(without).collect()
+}

@@ -1,0 +1,86 @@
+//! An answer in the format asked for.
+
+use std::io::{self, BufWriter, Write};
+
+use crate::document::accepted::Accepted;
+use crate::render::accepted::Answer;
+use crate::render::page::Report;
+use crate::render::style::Style;
+use crate::render::{github, html, markdown, names, prometheus, terminal, yaml};
+use crate::text::{harmless, json};
+
+use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::{Color, Format, OutputFlags};
+use crate::commands::common::metrics;
+
+/// Prints a document in the format asked for.
+///
+/// # Errors
+/// It cannot be written, or not in this format.
+pub fn print(document: &impl Report, flags: &OutputFlags) -> Result<(), Failure> {
+    if flags.output == Format::Sh && document.script().is_none() {
+        let hint = "it is for drain-plan, and for a drain-preflight with a way out".to_owned();
+        return Err(Failure::usage("there is nothing to carry out, so no script", Some(hint)));
+    }
+    if flags.output == Format::Prometheus && document.metrics().is_none() {
+        return Err(metrics::none());
+    }
+    let mut out = BufWriter::new(io::stdout().lock());
+    printed(write(document, flags, &mut out).and_then(|()| out.flush()))
+}
+
+/// Notes each `--accept` that no finding is covered by: its name may be misspelt, or there is
+/// nothing to accept any more.
+pub fn note_unmatched(accept: &[Accepted], document: &impl Report) {
+    for accepted in accept {
+        if !document.findings().into_iter().flatten().any(|finding| accepted.covers(finding)) {
+            crate::tell!(
+                "note: --accept {} matches no finding",
+                harmless(&accepted.to_string(), false)
+            );
+        }
+    }
+}
+
+/// What came of writing the answer.
+///
+/// # Errors
+/// It could not be written, and somebody still reads.
+pub fn printed(outcome: io::Result<()>) -> Result<(), Failure> {
+    match outcome {
+        // Whoever reads has read enough.
+        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
+        Err(error) => Err(unwritten(&error)),
+        Ok(()) => Ok(()),
+    }
+}
+
+/// That the answer cannot be written.
+pub fn unwritten(error: &io::Error) -> Failure {
+    Failure::unreadable(format!("cannot write the answer: {error}"), None)
+}
+
+/// Writes a document in the format asked for.
+///
+/// # Errors
+/// What writing fails with.
+pub fn write(document: &impl Report, flags: &OutputFlags, out: &mut dyn Write) -> io::Result<()> {
+    let color = match flags.color {
+        Color::Auto => anstream::ColorChoice::Auto,
+        Color::Always => anstream::ColorChoice::Always,
+        Color::Never => anstream::ColorChoice::Never,
+    };
+    let style = Style::detect(color, flags.ascii, !flags.no_headers);
+    match flags.output {
+        Format::Json => json::write(&Answer::of(document), out),
+        Format::Yaml => yaml::write(&Answer::of(document), out),
+        Format::Name => names::write(&document.names(), out),
+        Format::Markdown => markdown::write(&document.page(false), style.ascii, out),
+        Format::Github => github::write(&document.page(true), out),
+        Format::Html => html::write(&document.page(true), &style, out),
+        Format::Sh => out.write_all(document.script().unwrap_or_default().as_bytes()),
+        Format::Prometheus => prometheus::write(&document.metrics().unwrap_or_default(), out),
+        Format::Table => terminal::write(&document.page(false), &style, out),
+        Format::Wide => terminal::write(&document.page(true), &style, out),
+    }
+}

@@ -1,0 +1,180 @@
+//! `--explain-rbac`: the least rights that a command needs.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{self, Write};
+
+use serde::Serialize;
+
+use crate::cluster::kinds::Kind;
+use crate::cluster::kubeadm;
+use crate::document::kubectl::Kubectl;
+use crate::gpustack::install::DEFAULT_NAMESPACE;
+use crate::render::yaml;
+use crate::text::harmless;
+
+use crate::commands::common::failure::Failure;
+
+/// What a command lists, and what it has the API server try without storing it. No command needs
+/// another verb.
+#[derive(Clone, Debug)]
+pub struct Rights {
+    /// Kinds that it may list.
+    pub kinds: BTreeSet<Kind>,
+    /// Namespaced kinds of which one namespace is not enough.
+    pub everywhere: &'static [Kind],
+    /// Whether it reads the Secret of the install's release.
+    pub secrets: bool,
+    /// Whether it reads kubeadm's configuration.
+    pub kubeadm: bool,
+    /// What it has the API server try: verb and resource of the core group.
+    pub tries: &'static [(&'static str, &'static str)],
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Role {
+    api_version: &'static str,
+    kind: &'static str,
+    metadata: BTreeMap<&'static str, String>,
+    rules: Vec<Rule>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Rule {
+    api_groups: [&'static str; 1],
+    resources: Vec<&'static str>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    resource_names: Vec<&'static str>,
+    verbs: [&'static str; 1],
+}
+
+/// One rule for each API group.
+fn rules(kinds: impl Iterator<Item = Kind>) -> Vec<Rule> {
+    let mut groups: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    for kind in kinds {
+        groups.entry(kind.info().group).or_default().push(kind.info().plural);
+    }
+    let rule = |(group, resources)| Rule {
+        api_groups: [group],
+        resources,
+        resource_names: Vec::new(),
+        verbs: ["list"],
+    };
+    groups.into_iter().map(rule).collect()
+}
+
+/// One rule for each verb with which something is tried.
+fn tried(rights: &Rights) -> Vec<Rule> {
+    let mut verbs: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    for (verb, resource) in rights.tries {
+        verbs.entry(verb).or_default().push(resource);
+    }
+    let rule = |(verb, resources)| Rule {
+        api_groups: [""],
+        resources,
+        resource_names: Vec::new(),
+        verbs: [verb],
+    };
+    verbs.into_iter().map(rule).collect()
+}
+
+/// Prints the roles, and how to grant them: for the whole cluster, or as far as one namespace
+/// suffices for it alone.
+///
+/// # Errors
+/// Standard output cannot be written.
+pub fn print(
+    command: &str,
+    rights: &Rights,
+    namespace: Option<&str>,
+    kubectl: &Kubectl,
+) -> Result<u8, Failure> {
+    match write(command, rights, namespace, kubectl, &mut io::stdout().lock()) {
+        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
+            Err(Failure::unreadable(format!("cannot write the answer: {error}"), None))
+        }
+        _ => Ok(0),
+    }
+}
+
+fn write(
+    command: &str,
+    rights: &Rights,
+    namespace: Option<&str>,
+    kubectl: &Kubectl,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let name = format!("gpustack-ha-{command}");
+    let grant = |kind: &str, place: &[&str]| {
+        let (binding, role) = (format!("{kind}binding"), format!("--{kind}={name}"));
+        let words = ["create", &binding, &name, &role, "--user=USER"];
+        kubectl.line(words.iter().chain(place).map(|word| (*word).to_owned()))
+    };
+    let cluster = |kind: &Kind| {
+        namespace.is_none() || !kind.info().namespaced || rights.everywhere.contains(kind)
+    };
+    let mut roles = vec![Role {
+        api_version: "rbac.authorization.k8s.io/v1",
+        kind: "ClusterRole",
+        metadata: BTreeMap::from([("name", name.clone())]),
+        rules: rules(rights.kinds.iter().copied().filter(cluster)),
+    }];
+    if rights.kubeadm {
+        roles[0].rules.push(Rule {
+            api_groups: [""],
+            resources: vec!["configmaps"],
+            resource_names: vec![kubeadm::NAME],
+            verbs: ["list"],
+        });
+    }
+    let narrow = namespace.is_some();
+    // Pods are evicted and made in namespaces.
+    if !narrow {
+        roles[0].rules.extend(tried(rights));
+    }
+    writeln!(out, "# All that {command} reads. Apply it, and grant it to USER:")?;
+    writeln!(out, "#   {}", harmless(&grant("clusterrole", &[]), false))?;
+    // Secrets are for nobody to read everywhere.
+    if let Some(namespace) = namespace.or(rights.secrets.then_some(DEFAULT_NAMESPACE)) {
+        writeln!(out, "#   {}", harmless(&grant("role", &["-n", namespace]), false))?;
+        if rights.kinds.iter().any(|kind| !cluster(kind)) {
+            writeln!(
+                out,
+                "# What lies in other namespaces is then unknown where it could matter."
+            )?;
+        }
+        let mut rules = rules(rights.kinds.iter().copied().filter(|kind| !cluster(kind)));
+        if narrow {
+            rules.extend(tried(rights));
+        }
+        if rights.secrets {
+            rules.push(Rule {
+                api_groups: [""],
+                resources: vec!["secrets"],
+                resource_names: Vec::new(),
+                verbs: ["list"],
+            });
+        }
+        roles.push(Role {
+            kind: "Role",
+            api_version: "rbac.authorization.k8s.io/v1",
+            metadata: BTreeMap::from([("name", name.clone()), ("namespace", namespace.to_owned())]),
+            rules,
+        });
+    }
+    if !rights.tries.is_empty() {
+        writeln!(
+            out,
+            "# What is not a list is sent with dryRun=All alone, and not stored. The \
+                permission itself allows more."
+        )?;
+    }
+    for (index, role) in roles.iter().enumerate() {
+        if index > 0 {
+            writeln!(out, "---")?;
+        }
+        yaml::write(role, out)?;
+    }
+    Ok(())
+}

@@ -1,0 +1,223 @@
+//! `drain-plan`: in which order to drain nodes, and which together.
+
+use std::time::Instant;
+
+use clap::Args;
+use serde::Serialize;
+
+use crate::catalog::drainers::Drainer;
+use crate::checks::assessed;
+use crate::checks::drain::preflight::Request;
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::objects::LabelSelector;
+use crate::cluster::progress::Progress;
+use crate::cluster::snapshot::Snapshot;
+use crate::document::accepted::Accepted;
+use crate::document::drained_by::DrainedBy;
+use crate::document::finding::{Finding, Verdict};
+use crate::gpustack::install::Found;
+use crate::maintenance::drain_plan;
+use crate::maintenance::drainer_run::{self, Asked};
+use crate::remediation;
+use crate::render::drain_plan::DrainPlan;
+use crate::render::page::{Page, Report};
+use crate::render::run::DrainerRun;
+
+use crate::commands::common::answer::{Given, Question};
+use crate::commands::common::drain_flags::{KubectlDrainFlags, selector};
+use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::{
+    FailOn, InstallFlags, OutputFlags, SourceFlags, WithFlags, accepted, verdict,
+};
+use crate::commands::common::rights::Rights;
+use crate::commands::common::{by, nodes};
+use crate::commands::reading::whole;
+
+/// Arguments of `drain-plan`.
+#[derive(Args, Clone, Debug)]
+#[command(
+    after_help = "-o sh writes a script that carries the plan out, -o markdown a ticket with \
+        boxes.\n\nExit codes: 0 safe; 1 at-risk or unsafe, or a node that does not drain; 2 \
+        usage; 3 unknown, or the cluster or a file cannot be read."
+)]
+pub struct DrainPlanArgs {
+    /// Nodes to drain; without names or -l all of them
+    #[arg(value_name = "NODE", conflicts_with = "selector")]
+    pub nodes: Vec<String>,
+
+    /// Drain the nodes with these labels
+    #[arg(short = 'l', long, value_name = "SELECTOR", value_parser = selector)]
+    pub selector: Option<LabelSelector>,
+
+    /// Drain up to this many together (default 1, or as --by does)
+    #[arg(long, value_parser = clap::builder::RangedU64ValueParser::<usize>::new().range(1..), value_name = "N")]
+    pub max_unavailable: Option<usize>,
+
+    /// Predict another drainer: eks, gke, karpenter, …
+    #[arg(long, value_parser = by::drainer(), ignore_case = true, hide_possible_values = true, value_name = "NAME")]
+    pub by: Option<&'static Drainer>,
+
+    /// kubectl drain's flags.
+    #[command(flatten)]
+    pub drain: KubectlDrainFlags,
+
+    /// Exit 1 on at-risk, unsafe or never
+    #[arg(long, value_parser = verdict(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
+    pub fail_on: FailOn,
+
+    /// Ignore these findings in the verdict
+    ///
+    /// Separate several with commas.
+    #[arg(long, value_name = "CODE[=NAME]", value_parser = accepted, value_delimiter = ',', help_heading = "Verdict")]
+    pub accept: Vec<Accepted>,
+
+    /// Where the objects come from.
+    #[command(flatten)]
+    pub source: SourceFlags,
+
+    /// What is assumed.
+    #[command(flatten)]
+    pub with: WithFlags,
+
+    /// Which install.
+    #[command(flatten)]
+    pub install: InstallFlags,
+
+    /// How the answer is printed.
+    #[command(flatten)]
+    pub output: OutputFlags,
+}
+
+/// A plan for kubectl, or what another drainer does.
+#[derive(Debug, Serialize)]
+#[serde(untagged)]
+pub enum Planned {
+    /// Steps to take.
+    Plan(Box<DrainPlan>),
+    /// `--by`.
+    Run(Box<DrainerRun>),
+}
+
+impl Report for Planned {
+    fn page(&self, wide: bool) -> Page {
+        match self {
+            Self::Plan(document) => document.page(wide),
+            Self::Run(document) => document.page(wide),
+        }
+    }
+
+    fn names(&self) -> Vec<String> {
+        match self {
+            Self::Plan(document) => document.names(),
+            Self::Run(document) => document.names(),
+        }
+    }
+
+    fn script(&self) -> Option<String> {
+        match self {
+            Self::Plan(document) => document.script(),
+            Self::Run(document) => document.script(),
+        }
+    }
+
+    fn findings(&self) -> Option<&[Finding]> {
+        match self {
+            Self::Plan(document) => document.findings(),
+            Self::Run(document) => document.findings(),
+        }
+    }
+}
+
+impl DrainPlanArgs {
+    /// The same question once more, but for where the answer comes from.
+    fn question(&self, nodes: &[String]) -> Vec<String> {
+        let mut words = vec![Self::NAME.to_owned()];
+        if !self.nodes.is_empty() || self.selector.is_some() {
+            words.extend(nodes.iter().cloned());
+        }
+        words.extend(self.max_unavailable.map(|most| format!("--max-unavailable={most}")));
+        words.extend(self.by.map(|drainer| format!("--by={}", drainer.name)));
+        words.extend(self.drain.words());
+        words
+    }
+}
+
+impl Question for DrainPlanArgs {
+    type Document = Planned;
+
+    const NAME: &'static str = "drain-plan";
+
+    const FORETELLS: bool = true;
+
+    fn given(&self) -> Given<'_> {
+        Given {
+            source: &self.source,
+            with: &self.with.with,
+            release: self.install.release.as_deref(),
+            output: &self.output,
+            accept: &self.accept,
+            fail_on: Some(self.fail_on),
+            watch: false,
+            since: None,
+            metrics_to: None,
+        }
+    }
+
+    fn rights(&self) -> Rights {
+        whole::rights()
+    }
+
+    fn words(&self) -> Vec<String> {
+        self.nodes.clone()
+    }
+
+    async fn refuse(&self, _connection: &ConnectionFlags) -> Result<(), Failure> {
+        self.drain.flags().map(|_| ())
+    }
+
+    async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+        whole::read(connection).await
+    }
+
+    fn namespace(&self, _: &Snapshot, connection: &ConnectionFlags) -> Option<String> {
+        connection.namespace.clone()
+    }
+
+    fn assess(
+        &self,
+        snapshot: &Snapshot,
+        found: &Found<'_>,
+        asked: &assessed::Request,
+    ) -> Result<(Planned, Verdict), Failure> {
+        let nodes = nodes::named(&self.nodes, self.selector.as_ref(), snapshot)?;
+        let kubectl = asked.kubectl.clone().asking(self.question(&nodes));
+        let request = Request {
+            nodes,
+            flags: self.drain.flags()?,
+            flag_words: self.drain.words(),
+            one_by_one: true,
+            later: Vec::new(),
+            by: DrainedBy::KUBECTL,
+            accept: asked.accept.clone(),
+            kubectl,
+            release: self.install.release.clone(),
+            namespace: asked.namespace.clone(),
+        };
+        let _working = Progress::new("planning the drains", Instant::now());
+        if let Some(drainer) = by::other(self.by) {
+            let at_once = self.max_unavailable;
+            let asked = Asked { drainer, request: &request, at_once, brief: false };
+            let document = drainer_run::assess(snapshot, found, &asked);
+            let verdict = document.verdict;
+            return Ok((Planned::Run(Box::new(document)), verdict));
+        }
+        let mut document =
+            drain_plan::assess(snapshot, &request, self.max_unavailable.unwrap_or(1));
+        if self.output.output.shows_ways() {
+            remediation::add_to_plan(&mut document, snapshot, found, &request);
+        }
+        document.other_drainers = by::others(snapshot, found, &request, self.by);
+        let verdict = document.verdict;
+        Ok((Planned::Plan(Box::new(document)), verdict))
+    }
+}

@@ -1,0 +1,183 @@
+//! What a drain does to the cluster while it runs, looked at once a second.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Instant;
+
+use crate::cluster::kinds::Kind;
+use crate::cluster::live::Reader;
+use crate::cluster::objects::{Pod, Service};
+use crate::cluster::snapshot::{Reason, Scope, Snapshot, Source};
+use crate::commands::common::failure::Failure;
+use crate::document::preflight::DrainPreflight;
+use crate::kubernetes::drain::{self, DrainFlags, Filtered};
+use crate::kubernetes::endpoints::PodRoute;
+use crate::render::drain_report::LeaderMove;
+
+/// Above this many namespaces their pods are read in one list.
+const NAMESPACES_EACH: usize = 8;
+
+/// What is watched.
+pub struct Watch<'a> {
+    reader: &'a Reader,
+    before: &'a Snapshot,
+    nodes: &'a [String],
+    flags: &'a DrainFlags,
+    /// Services that were answered before, and which of them the preflight said would not be.
+    services: Vec<(&'a Service, bool)>,
+    namespaces: BTreeSet<String>,
+    /// When each lease lost its holder, and who that was.
+    released: BTreeMap<String, (String, Instant)>,
+    holders: BTreeMap<String, String>,
+    /// Leaders that moved.
+    pub leaders: Vec<LeaderMove>,
+    /// What was seen last.
+    pub last: Option<Look>,
+}
+
+/// One look.
+#[derive(Clone, Debug, Default)]
+pub struct Look {
+    /// Pods that kubectl removes and that are there, `namespace/name`.
+    pub left: BTreeSet<String>,
+    /// Services that nobody answers, though that was not foretold.
+    pub unforeseen: Vec<String>,
+    /// Nodes that take pods again.
+    pub uncordoned: Vec<String>,
+    /// What differs whenever something moves.
+    pub progress: Vec<(String, bool, bool)>,
+}
+
+impl<'a> Watch<'a> {
+    /// Watches what the snapshot holds, which was read right before.
+    pub fn new(
+        reader: &'a Reader,
+        snapshot: &'a Snapshot,
+        document: &DrainPreflight,
+        nodes: &'a [String],
+        flags: &'a DrainFlags,
+    ) -> Self {
+        let foretold = |service: &Service| {
+            let name = format!("{}/{}", service.metadata.namespace, service.metadata.name);
+            document.unserved.iter().any(|row| row.service.as_deref() == Some(&name))
+        };
+        let answered =
+            snapshot.services.seen().iter().filter(|service| answered(service, snapshot));
+        let services: Vec<_> = answered.map(|service| (service, foretold(service))).collect();
+        let rows = document.evictions.iter().map(|row| row.namespace.clone());
+        let mut namespaces: BTreeSet<String> = rows.collect();
+        namespaces
+            .extend(services.iter().map(|(service, _)| service.metadata.namespace.to_string()));
+        let mut watch = Self {
+            reader,
+            before: snapshot,
+            nodes,
+            flags,
+            services,
+            namespaces,
+            released: BTreeMap::new(),
+            holders: BTreeMap::new(),
+            leaders: Vec::new(),
+            last: None,
+        };
+        watch.follow_leases(snapshot);
+        watch
+    }
+
+    /// Looks once.
+    ///
+    /// # Errors
+    /// The server cannot be reached.
+    pub async fn look(&mut self) -> Result<Look, Failure> {
+        let mut wanted = vec![(Kind::Node, Scope::Cluster), (Kind::DaemonSet, Scope::Cluster)];
+        let scopes = || self.namespaces.iter().cloned().map(Scope::Namespace);
+        match self.namespaces.len() > NAMESPACES_EACH {
+            true => wanted.push((Kind::Pod, Scope::Cluster)),
+            false => {
+                wanted.extend(scopes().map(|scope| (Kind::Pod, scope)));
+                wanted.extend(self.nodes.iter().map(|node| (Kind::Pod, Scope::Node(node.clone()))));
+            }
+        }
+        wanted.extend(scopes().map(|scope| (Kind::Lease, scope)));
+        wanted.extend(scopes().map(|scope| (Kind::PodDisruptionBudget, scope)));
+        let mut now = Snapshot { source: Source::Live, ..Snapshot::default() };
+        self.reader.read(&wanted, &mut now).await?;
+        // What is not shown is not gone.
+        for kind in [Kind::Node, Kind::Pod] {
+            let failed =
+                now.objects.coverage(kind).filter_map(|(_, outcome)| outcome.as_ref().err());
+            if let Some(missing) =
+                failed.into_iter().find(|missing| matches!(missing.reason, Reason::Failed(_)))
+            {
+                return Err(Failure::unreadable(missing.to_string(), None));
+            }
+        }
+        self.follow_leases(&now);
+        let goes =
+            |pod: &&Pod| drain::filter(&now, pod, self.flags, now.observed_at) == Filtered::Remove;
+        let name = |pod: &Pod| format!("{}/{}", pod.metadata.namespace, pod.metadata.name);
+        let here = self.nodes.iter().flat_map(|node| now.pods.seen_on(node));
+        let unanswered = self
+            .services
+            .iter()
+            .filter(|(service, foretold)| !foretold && !answered(service, &now));
+        let cordoned =
+            |node: &&String| now.nodes.find("", node).is_some_and(|node| node.spec.unschedulable);
+        let budgets = now.budgets.seen().iter().map(|budget| {
+            let name = format!(
+                "{}/{} {}",
+                budget.metadata.namespace, budget.metadata.name, budget.status.disruptions_allowed
+            );
+            (name, false, false)
+        });
+        let pods =
+            now.pods.seen().iter().map(|pod| (name(pod), pod.ready(), pod.metadata.terminating()));
+        let look = Look {
+            left: here.filter(goes).filter(|pod| !self.is_new(pod)).map(name).collect(),
+            unforeseen: unanswered
+                .map(|(service, _)| {
+                    format!("{}/{}", service.metadata.namespace, service.metadata.name)
+                })
+                .collect(),
+            uncordoned: self.nodes.iter().filter(|node| !cordoned(node)).cloned().collect(),
+            progress: budgets.chain(pods).collect(),
+        };
+        self.last = Some(look.clone());
+        Ok(look)
+    }
+
+    /// Whether a pod has taken the place of one of its name, as those of a StatefulSet do.
+    fn is_new(&self, pod: &Pod) -> bool {
+        let old = self.before.pods.find(&pod.metadata.namespace, &pod.metadata.name);
+        let started = |pod: &Pod| pod.status.start_time.get();
+        old.is_some_and(|old| started(old).is_some() && started(old) != started(pod))
+    }
+
+    /// Notes who led and who leads.
+    fn follow_leases(&mut self, now: &Snapshot) {
+        for lease in now.leases.seen() {
+            let key = format!("{}/{}", lease.metadata.namespace, lease.metadata.name);
+            let holder = lease.spec.holder_identity.clone();
+            let before = self.holders.insert(key.clone(), holder.clone());
+            let Some(before) = before.filter(|before| *before != holder) else {
+                continue;
+            };
+            if holder.is_empty() {
+                self.released.insert(key, (before, Instant::now()));
+                continue;
+            }
+            let (from, gap) = match self.released.remove(&key) {
+                Some((from, since)) => (from, since.elapsed().as_secs()),
+                None => (before, 0),
+            };
+            crate::commands::execution::say(&format!("{key} is led by {holder}"));
+            self.leaders.push(LeaderMove { lease: key, from, to: holder, gap_seconds: gap });
+        }
+    }
+}
+
+/// Whether somebody answers a Service, by its pods.
+fn answered(service: &Service, snapshot: &Snapshot) -> bool {
+    let Some(route) = PodRoute::of(service).next() else { return true };
+    let pods = snapshot.pods.seen_in(&service.metadata.namespace).iter();
+    pods.filter(|pod| snapshot.node_answers(pod)).any(|pod| route.answers(pod))
+}

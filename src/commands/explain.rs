@@ -1,0 +1,32 @@
+//! `explain`: what a finding means, and how to fix it. It reads no cluster.
+
+use clap::Args;
+
+use crate::document::codes::Code;
+use crate::render::explanation::Explanation;
+
+use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::{OutputFlags, code};
+use crate::commands::common::output;
+
+/// Arguments of `explain`.
+#[derive(Args, Clone, Debug)]
+pub struct ExplainArgs {
+    /// Code of a finding; without one, all codes are listed
+    #[arg(value_name = "CODE", value_parser = code)]
+    pub code: Option<Code>,
+
+    /// How the answer is printed.
+    #[command(flatten)]
+    pub output: OutputFlags,
+}
+
+/// Runs the command; the result is the exit code.
+///
+/// # Errors
+/// The answer cannot be written.
+pub fn run(args: &ExplainArgs) -> Result<u8, Failure> {
+    let codes = args.code.as_ref().map_or(Code::ALL, std::slice::from_ref);
+    output::print(&Explanation::of(codes), &args.output)?;
+    Ok(0)
+}

@@ -1,0 +1,471 @@
+//! `failover-drill`: drains the leader's node, times who takes over, asks meanwhile whether
+//! everything is served, and uncordons.
+
+use std::cell::RefCell;
+use std::convert::Infallible;
+use std::time::{Duration, Instant};
+
+use clap::Args;
+
+use crate::checks::drain::preflight::Request;
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::kinds::Kind;
+use crate::cluster::live::Reader;
+use crate::cluster::objects::Lease;
+use crate::cluster::signals::Signal;
+use crate::cluster::snapshot::{Scope, Snapshot, Source};
+use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::OutputFlags;
+use crate::commands::reading;
+use crate::document::drained_by::DrainedBy;
+use crate::document::kubectl;
+use crate::document::words::counted;
+use crate::kubernetes::drain::DrainFlags;
+use crate::kubernetes::leases::{self, HolderForm};
+use crate::render::drill_report::{DrillOutcome, DrillReport, ProbeResult};
+
+use crate::commands::drain::judged;
+use crate::commands::execution::asking::{confirmed, lost, show, unchanged_until_agreed};
+use crate::commands::execution::child::{Kubectl, look_for_kubectl};
+use crate::commands::execution::restore::{Afterwards, Changes};
+use crate::commands::execution::{patience, printable, reported, say};
+
+/// Arguments of `failover-drill`.
+#[derive(Args, Clone, Debug)]
+#[command(
+    after_help = "It drains the node on which GPUStack's worker leads, watches another replica \
+        take over, asks the API and the webhooks every second, and uncordons the node whatever \
+        happens.\n\nExit codes: 0 passed; 1 too slow, not served, aborted or declined; 2 usage; 3 \
+        unknown; 130 Ctrl-C."
+)]
+pub struct DrillArgs {
+    /// Test this lease, [NAMESPACE/]NAME, not the worker's
+    #[arg(long, value_name = "NAME")]
+    pub lease: Option<String>,
+
+    /// Do not ask
+    #[arg(short, long)]
+    pub yes: bool,
+
+    /// Fail after this long without a leader
+    #[arg(long, default_value = "30s", value_parser = patience, value_name = "DURATION")]
+    pub max_gap: Duration,
+
+    /// How the answer is printed.
+    #[command(flatten)]
+    pub output: OutputFlags,
+}
+
+/// The worker's lease.
+const LEASE: &str = "worker.gpustack.ai";
+
+/// How often it asks.
+const TICK: Duration = Duration::from_secs(1);
+
+/// How often it looks at the lease, by which the time without a leader is measured.
+const LOOK: Duration = Duration::from_millis(250);
+
+/// Good answers in a row before anything is drained.
+const BEFORE: usize = 3;
+
+/// How long the node may take to be drained, and its pods to be back.
+const LONGEST: Duration = Duration::from_secs(600);
+
+/// Runs the command; the result is the exit code.
+///
+/// # Errors
+/// A cluster that cannot be read, no such lease, or no kubectl.
+pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
+    printable(&args.output)?;
+    look_for_kubectl()?;
+    unchanged_until_agreed();
+    let first =
+        [(Kind::Lease, Scope::Cluster), (Kind::Node, Scope::Cluster), (Kind::Pod, Scope::Cluster)];
+    let (reader, leases) = reading::begin(connection, &first).await?;
+    let lease = chosen(args.lease.as_deref(), &leases)?;
+    let holder = leases::holder(&leases, lease, HolderForm::Unknown, &|_| true);
+    let node = holder.node().ok_or_else(|| {
+        let (name, identity) = (&lease.metadata.name, &lease.spec.holder_identity);
+        let message = match identity.is_empty() {
+            true => format!("no pod holds lease {name} now"),
+            false => format!("no pod of a node is {identity}, who holds {name}"),
+        };
+        Failure::unreadable(
+            message,
+            Some("run it again when `kubectl gpustack-ha leases` shows its leader".to_owned()),
+        )
+    })?;
+    let flags =
+        DrainFlags { ignore_daemonsets: true, delete_emptydir_data: true, ..DrainFlags::default() };
+    let names = [node.to_owned()];
+    let question = reading::drain::Question { names: &names, each: false, flags: &flags };
+    let (snapshot, _) = reading::drain::read(connection, &question, |_| Ok(names.to_vec())).await?;
+    let request = Request {
+        nodes: names.to_vec(),
+        flags: flags.clone(),
+        flag_words: ["--ignore-daemonsets", "--delete-emptydir-data", "--timeout=600s"]
+            .map(str::to_owned)
+            .to_vec(),
+        one_by_one: false,
+        later: Vec::new(),
+        by: DrainedBy::KUBECTL,
+        accept: Vec::new(),
+        kubectl: kubectl::Kubectl::new(connection.repeat()),
+        release: None,
+        namespace: connection.namespace.clone(),
+    };
+    let document = judged(&snapshot, &request);
+    let refused = show(&document);
+    let foretold = document.leaders.iter().find(|leader| leader.lease == lease.metadata.name);
+    let mut header = document.header.clone();
+    header.kind = "DrillReport";
+    let mut report = DrillReport {
+        header,
+        node: node.to_owned(),
+        lease: format!("{}/{}", lease.metadata.namespace, lease.metadata.name),
+        from: lease.spec.holder_identity.clone(),
+        to: None,
+        released: false,
+        without_leader_seconds: None,
+        since_drain_seconds: None,
+        foretold_seconds: foretold.map(|leader| leader.gap_seconds),
+        probes: Vec::new(),
+        uncordoned: false,
+        outcome: DrillOutcome::Refused,
+        because: None,
+        way_on: None,
+        undo_command: request.kubectl.line(["uncordon", node]),
+    };
+    let out = leases.nodes.seen().iter().find(|other| other.spec.unschedulable || !other.ready());
+    report.because = match (refused, out) {
+        (Some(refused), _) => Some(refused),
+        (_, Some(other)) => {
+            let name = &other.metadata.name;
+            report.way_on = Some(match other.spec.unschedulable {
+                true => (
+                    format!("wait until the work on {name} is done, or uncordon it"),
+                    request.kubectl.line(["uncordon", name]),
+                ),
+                false => (
+                    format!("wait until {name} is Ready; see why it is not"),
+                    request.kubectl.line(["describe", "node", name]),
+                ),
+            });
+            let state = if other.spec.unschedulable { "cordoned" } else { "not Ready" };
+            Some(format!("{name} is {state}, so a drill would take a second node out"))
+        }
+        _ if foretold.is_none_or(|leader| leader.successors.is_empty()) => {
+            Some("no other replica runs that could take over".to_owned())
+        }
+        _ => None,
+    };
+    if report.because.is_some() {
+        return reported(&report, &args.output, 1);
+    }
+    let cluster =
+        snapshot.context.as_deref().or(snapshot.server.as_deref()).unwrap_or("this cluster");
+    let pods = counted(document.gone().count(), "pod");
+    let question = format!("Drain {node} of {cluster}, which evicts {pods}, and uncordon it then?");
+    if !confirmed(lost(&document).as_deref(), &question, args.yes)? {
+        report.outcome = DrillOutcome::Declined;
+        report.because = Some("you said no".to_owned());
+        return reported(&report, &args.output, 1);
+    }
+    let kubectl = Kubectl::new(connection, snapshot.context.as_deref());
+    let served: Vec<String> = snapshot
+        .api_services
+        .seen()
+        .iter()
+        .filter(|api| {
+            api.spec
+                .service
+                .as_ref()
+                .is_some_and(|service| *lease.metadata.namespace == service.namespace)
+        })
+        .map(|api| format!("/apis/{}/{}", api.spec.group, api.spec.version))
+        .collect();
+    let changes = Changes::begin(kubectl.clone(), request.kubectl.clone(), Afterwards::Uncordoned);
+    let drill =
+        Drill { reader: &reader, kubectl: &kubectl, changes: &changes, lease, served: &served };
+    let ended = drill.run(args, &request, &mut report).await;
+    // Whatever happened, the node takes pods again.
+    let back = changes.put_back();
+    report.uncordoned = back.is_ok();
+    let mut exit = match ended {
+        Ok(exit) => exit,
+        Err(failure) => {
+            report.outcome = DrillOutcome::Aborted;
+            report.because = Some(failure.message);
+            3
+        }
+    };
+    if let Err(failure) = back {
+        if report.outcome == DrillOutcome::Passed {
+            report.outcome = DrillOutcome::Failed;
+        }
+        let before = report.because.take().map(|because| format!("{because}; "));
+        report.because = Some(format!("{}{}", before.unwrap_or_default(), failure.message));
+        exit = exit.max(1);
+    }
+    let exit = changes.signal().map_or(exit, Signal::exit);
+    reported(&report, &args.output, exit)
+}
+
+/// The lease that is meant.
+fn chosen<'a>(wanted: Option<&str>, snapshot: &'a Snapshot) -> Result<&'a Lease, Failure> {
+    let wanted = wanted.unwrap_or(LEASE);
+    let is = |lease: &&Lease| {
+        let meta = &lease.metadata;
+        meta.name == wanted
+            || wanted.split_once('/') == Some((meta.namespace.as_str(), meta.name.as_str()))
+    };
+    snapshot.leases.all().map_err(|missing| Failure::unreadable(missing.to_string(), None))?;
+    snapshot.leases.seen().iter().find(is).ok_or_else(|| {
+        let hint = "see `kubectl gpustack-ha leases`; another one is given with --lease".to_owned();
+        Failure::unreadable(format!("there is no lease {wanted}"), Some(hint))
+    })
+}
+
+struct Drill<'a> {
+    reader: &'a Reader,
+    kubectl: &'a Kubectl,
+    changes: &'a Changes,
+    lease: &'a Lease,
+    /// Paths of the aggregated APIs that the install serves.
+    served: &'a [String],
+}
+
+impl Drill<'_> {
+    async fn run(
+        &self,
+        args: &DrillArgs,
+        request: &Request,
+        report: &mut DrillReport,
+    ) -> Result<u8, Failure> {
+        let mut probes = self.probes();
+        let followed = RefCell::new(Followed::default());
+        let ended = tokio::select! {
+            signal = self.changes.stopped() => Ended::Stopped(signal),
+            ended = self.drained(args, request, &mut probes, &followed) => ended?,
+        };
+        let followed = followed.into_inner();
+        report.probes = probes.into_iter().map(|probe| probe.result).collect();
+        report.released = followed.released;
+        report.to.clone_from(&followed.to);
+        report.without_leader_seconds = followed.gap.map(|gap| gap.as_secs_f64());
+        report.since_drain_seconds = followed.after.map(|after| after.as_secs_f64());
+        let unanswered = report.probes.iter().find(|probe| probe.failed > 0);
+        (report.outcome, report.because) = match ended {
+            Ended::Refused(because) => (DrillOutcome::Refused, Some(because)),
+            Ended::Stopped(signal) => {
+                report.outcome = DrillOutcome::Aborted;
+                report.because = Some(format!("stopped by {}", signal.as_str()));
+                return Ok(signal.exit());
+            }
+            Ended::Hangs => {
+                let because = "kubectl drain did not finish, see above".to_owned();
+                (DrillOutcome::Failed, Some(because))
+            }
+            Ended::Drained => match (unanswered, followed.gap) {
+                (Some(probe), _) => {
+                    let gap = probe.longest_gap_seconds;
+                    let because = format!("{} was not answered for up to {gap:.0} s", probe.name);
+                    (DrillOutcome::Failed, Some(because))
+                }
+                (_, None) => (DrillOutcome::Failed, Some("no other replica took over".to_owned())),
+                (_, Some(gap)) if gap > args.max_gap => {
+                    let (gap, most) = (gap.as_secs(), args.max_gap.as_secs());
+                    let because = format!("{gap} s without a leader, and --max-gap is {most} s");
+                    (DrillOutcome::Failed, Some(because))
+                }
+                (_, Some(_)) => (DrillOutcome::Passed, None),
+            },
+        };
+        Ok(u8::from(report.because.is_some()))
+    }
+
+    /// Drains the node, and asks until another replica has led for a while.
+    async fn drained(
+        &self,
+        args: &DrillArgs,
+        request: &Request,
+        probes: &mut [Probe],
+        followed: &RefCell<Followed>,
+    ) -> Result<Ended, Failure> {
+        for _ in 0..BEFORE {
+            for probe in &mut *probes {
+                self.ask(probe).await;
+            }
+        }
+        if let Some(probe) = probes.iter().find(|probe| probe.result.failed > 0) {
+            let name = &probe.result.name;
+            return Ok(Ended::Refused(format!("{name} was not answered before the drain")));
+        }
+        let node = &request.nodes[0];
+        self.changes.cordon(&request.nodes)?;
+        let undo = request.kubectl.line(["uncordon", node]);
+        say(&format!("cordoned {node}; if this is killed, uncordon it: {undo}"));
+        let words: Vec<String> = ["drain".to_owned(), node.clone()]
+            .into_iter()
+            .chain(request.flag_words.iter().cloned())
+            .collect();
+        let started = Instant::now();
+        let mut child = self.changes.start(&words)?;
+        let asking = async {
+            let (mut drained, mut since) = (None, started);
+            loop {
+                tokio::select! {
+                    status = child.wait(), if drained.is_none() => {
+                        self.changes.ended();
+                        drained = Some(status.is_ok_and(|status| status.success()));
+                        since = Instant::now();
+                        if followed.borrow().to.is_none() {
+                            say("drained; waiting until another replica leads");
+                        }
+                    }
+                    () = tokio::time::sleep(TICK) => {}
+                }
+                for probe in &mut *probes {
+                    self.ask(probe).await;
+                }
+                let late = started.elapsed() > LONGEST;
+                // A while longer, as what fails does so when the new leader has begun.
+                let led = followed.borrow().to.is_some()
+                    && started.elapsed() > args.max_gap.min(Duration::from_secs(15)) + TICK * 5;
+                let too_long = since.elapsed() > args.max_gap + TICK * 5;
+                if late || drained.is_some() && (led || too_long) {
+                    return drained == Some(true);
+                }
+            }
+        };
+        let drained = tokio::select! {
+            drained = asking => drained,
+            never = self.follow(started, followed) => match never {},
+        };
+        Ok(if drained { Ended::Drained } else { Ended::Hangs })
+    }
+
+    /// Follows the lease until nobody waits for it any more.
+    async fn follow(&self, started: Instant, followed: &RefCell<Followed>) -> Infallible {
+        let from = &self.lease.spec.holder_identity;
+        // A leader that goes without a word leaves its name: the lease then stands until somebody
+        // else takes it.
+        let mut renewed = (self.lease.spec.renew_time, Instant::now());
+        let runs_out = u64::try_from(self.lease.spec.lease_duration_seconds).unwrap_or_default();
+        let runs_out = Duration::from_secs(runs_out);
+        loop {
+            tokio::time::sleep(LOOK).await;
+            let meta = &self.lease.metadata;
+            let mut now = Snapshot { source: Source::Live, ..Snapshot::default() };
+            let wanted = [(Kind::Lease, Scope::Namespace(meta.namespace.to_string()))];
+            let known = followed.borrow().to.is_some();
+            if known || self.reader.read(&wanted, &mut now).await.is_err() {
+                continue;
+            }
+            let Some(lease) = now.leases.find(&meta.namespace, &meta.name) else {
+                continue;
+            };
+            let holder = &lease.spec.holder_identity;
+            let mut followed = followed.borrow_mut();
+            if holder == from {
+                if lease.spec.renew_time != renewed.0 {
+                    renewed = (lease.spec.renew_time, Instant::now());
+                }
+            } else if holder.is_empty() {
+                if !followed.released {
+                    followed.released = true;
+                    renewed.1 = Instant::now();
+                }
+            } else {
+                let gap = renewed.1.elapsed();
+                // Sooner than the lease runs out only who finds it released takes it over
+                // (`k8s.io/client-go/tools/leaderelection`, tryAcquireOrRenew). It may have stood
+                // empty for less than a look.
+                followed.released |= gap < runs_out;
+                followed.gap = Some(gap);
+                followed.after = Some(started.elapsed());
+                followed.to = Some(holder.clone());
+                say(&format!("{holder} leads"));
+            }
+        }
+    }
+
+    fn probes(&self) -> Vec<Probe> {
+        let probe = |name: &str, connection, words: Vec<String>| Probe {
+            words,
+            good: Instant::now(),
+            result: ProbeResult {
+                name: name.to_owned(),
+                connection,
+                requests: 0,
+                failed: 0,
+                longest_gap_seconds: 0.0,
+            },
+        };
+        let mut probes = Vec::new();
+        for path in self.served {
+            probes.push(probe(path, "kept", Vec::new()));
+            probes.push(probe(
+                path,
+                "new",
+                vec!["get".to_owned(), "--raw".to_owned(), path.clone()],
+            ));
+        }
+        // Creates nothing: webhooks for pods are asked all the same.
+        let create =
+            ["run", "gpustack-ha-drill", "--image=none", "--restart=Never", "--dry-run=server"]
+                .map(str::to_owned);
+        probes.push(probe("webhooks, by a pod that is not created", "new", create.to_vec()));
+        probes
+    }
+
+    async fn ask(&self, probe: &mut Probe) {
+        let answered = match probe.words.as_slice() {
+            [] => self.reader.answers(&probe.result.name).await,
+            words => self.kubectl.run(words).await.is_ok(),
+        };
+        probe.result.requests += 1;
+        if !answered {
+            probe.result.failed += 1;
+        }
+        if !answered
+            || probe.result.failed > 0
+                && probe.result.longest_gap_seconds < probe.good.elapsed().as_secs_f64()
+        {
+            probe.result.longest_gap_seconds =
+                probe.result.longest_gap_seconds.max(probe.good.elapsed().as_secs_f64());
+        }
+        if answered {
+            probe.good = Instant::now();
+        }
+    }
+}
+
+/// Something that is asked again and again.
+struct Probe {
+    /// Arguments of kubectl; none where this program asks itself, over the connection that it has.
+    words: Vec<String>,
+    good: Instant,
+    result: ProbeResult,
+}
+
+/// How the drain of a drill ended.
+enum Ended {
+    /// Something was not answered before it.
+    Refused(String),
+    /// Somebody wanted the drill to end.
+    Stopped(Signal),
+    /// Pods are left.
+    Hangs,
+    /// The node was emptied.
+    Drained,
+}
+
+/// What became of the lease.
+#[derive(Default)]
+struct Followed {
+    released: bool,
+    to: Option<String>,
+    gap: Option<Duration>,
+    after: Option<Duration>,
+}

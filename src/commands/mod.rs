@@ -1,0 +1,81 @@
+//! What can be asked: a file for each question, with its arguments, what it reads, and who answers.
+//!
+//! ```text
+//! arguments ──► answer ──► reading ──► snapshot ──► install ──► checks ──► document ──► output ──► exit code
+//! ```
+//! A new question is a file here that implements [`answer::Question`], and a line of the table
+//! below.
+
+pub mod common;
+pub mod control_plane;
+pub mod drain;
+pub mod drain_plan;
+pub mod drain_preflight;
+pub mod execution;
+pub mod explain;
+pub mod failover_drill;
+pub mod gpu;
+pub mod leases;
+pub mod mcp;
+pub mod pdb;
+pub mod placement;
+pub mod reading;
+pub mod snapshot;
+pub mod stuck;
+pub mod values;
+pub mod verify;
+pub mod version;
+
+use clap::Subcommand;
+use common::answer;
+use common::failure::Failure;
+
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::render::page::Page;
+
+macro_rules! questions {
+    ($($(#[$about:meta])* $name:ident($arguments:ty),)*) => {
+        /// The questions, as commands.
+        #[derive(Debug, Subcommand)]
+        pub enum Asked { $($(#[$about])* $name($arguments),)* }
+
+        impl Asked {
+            /// Answers; the result is the exit code.
+            ///
+            /// # Errors
+            /// A wrong question; a cluster or a file that cannot be read.
+            pub async fn answer(&self, connection: &ConnectionFlags) -> Result<u8, Failure> {
+                match self { $(Self::$name(question) => answer::run(question, connection).await,)* }
+            }
+
+            /// What a person would read.
+            ///
+            /// # Errors
+            /// As [`Self::answer`].
+            pub async fn page(&self, connection: &ConnectionFlags) -> Result<Page, Failure> {
+                match self { $(Self::$name(question) => answer::page(question, connection).await,)* }
+            }
+        }
+    };
+}
+
+questions! {
+    /// Predict what kubectl drain does to these nodes
+    DrainPreflight(drain_preflight::DrainPreflightArgs),
+    /// Plan the order in which to drain nodes
+    DrainPlan(drain_plan::DrainPlanArgs),
+    /// Show which drains hang now, why, and how to fix them
+    Stuck(stuck::StuckArgs),
+    /// Check whether GPUStack survives the loss of any one node
+    Verify(verify::VerifyArgs),
+    /// Show where replicas run, and what fails with a node
+    Placement(placement::PlacementArgs),
+    /// Show what each PDB protects, and what it allows
+    Pdb(pdb::PdbArgs),
+    /// Show who holds each lease, and who could take over
+    Leases(leases::LeasesArgs),
+    /// Show whether etcd and the API survive the reboot of a node
+    ControlPlane(control_plane::ControlPlaneArgs),
+    /// Show which pods use accelerators, and where they fit
+    Gpu(gpu::GpuArgs),
+}

@@ -1,0 +1,424 @@
+//! What `drain-preflight` reads.
+
+use std::collections::BTreeSet;
+
+use crate::catalog::drainers;
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::kinds::Kind;
+use crate::cluster::live::Reader;
+use crate::cluster::objects::PodSpec;
+use crate::cluster::snapshot::{Scope, Snapshot};
+use crate::commands::common::failure::Failure;
+use crate::commands::common::rights::Rights;
+use crate::gpustack::models;
+use crate::kubernetes::drain::{self, DrainFlags, Filtered};
+use crate::kubernetes::workloads::{self, Owner};
+use crate::kubernetes::{control_plane, creation, preemption, scheduling};
+use crate::simulation::trace;
+
+use crate::commands::reading::{account, begin, called_namespaces, one_namespace, parts};
+
+/// What it lists.
+pub fn rights() -> Rights {
+    let kinds = [
+        Kind::Node,
+        Kind::Namespace,
+        Kind::Pod,
+        Kind::Deployment,
+        Kind::ReplicaSet,
+        Kind::ReplicationController,
+        Kind::StatefulSet,
+        Kind::DaemonSet,
+        Kind::Job,
+        Kind::HorizontalPodAutoscaler,
+        Kind::PodDisruptionBudget,
+        Kind::Service,
+        Kind::EndpointSlice,
+        Kind::MutatingWebhookConfiguration,
+        Kind::ValidatingWebhookConfiguration,
+        Kind::ApiService,
+        Kind::CustomResourceDefinition,
+        Kind::Lease,
+        Kind::PersistentVolumeClaim,
+        Kind::PersistentVolume,
+        Kind::StorageClass,
+        Kind::CsiNode,
+        Kind::CsiDriver,
+        Kind::VolumeAttachment,
+        Kind::ResourceClaim,
+        Kind::DeviceClass,
+        Kind::ResourceQuota,
+        Kind::LimitRange,
+        Kind::ServiceAccount,
+        Kind::PriorityClass,
+        Kind::RuntimeClass,
+        Kind::ValidatingAdmissionPolicy,
+        Kind::ValidatingAdmissionPolicyBinding,
+        Kind::MutatingAdmissionPolicy,
+        Kind::MutatingAdmissionPolicyBinding,
+        Kind::EtcdMember,
+        Kind::NodeClaim,
+        Kind::Machine,
+    ];
+    Rights {
+        kinds: kinds.into_iter().collect(),
+        // Where a replacement lands hangs on the pods of every node.
+        everywhere: &[Kind::Pod],
+        secrets: false,
+        kubeadm: true,
+        tries: &[],
+    }
+}
+
+/// Above this many nodes one list of all pods is less than one list each.
+const NODES_EACH: usize = 8;
+
+/// Which drain is asked about.
+#[derive(Clone, Copy, Debug)]
+pub struct Question<'a> {
+    /// The nodes named.
+    pub names: &'a [String],
+    /// Whether each node is drained alone.
+    pub each: bool,
+    /// kubectl's flags.
+    pub flags: &'a DrainFlags,
+}
+
+/// Reads what the question needs. `choose` gives the nodes meant, from a snapshot with all nodes.
+///
+/// # Errors
+/// There is no connection, or `choose` finds no nodes.
+pub async fn read(
+    connection: &ConnectionFlags,
+    question: &Question<'_>,
+    choose: impl FnOnce(&Snapshot) -> Result<Vec<String>, Failure>,
+) -> Result<(Snapshot, Vec<String>), Failure> {
+    let (_, snapshot, nodes) = with_reader(connection, question, choose).await?;
+    Ok((snapshot, nodes))
+}
+
+/// The same, with what reads on.
+///
+/// # Errors
+/// There is no connection, or `choose` finds no nodes.
+pub async fn with_reader(
+    connection: &ConnectionFlags,
+    question: &Question<'_>,
+    choose: impl FnOnce(&Snapshot) -> Result<Vec<String>, Failure>,
+) -> Result<(Reader, Snapshot, Vec<String>), Failure> {
+    let mut first = vec![
+        (Kind::Node, Scope::Cluster),
+        (Kind::Namespace, Scope::Cluster),
+        (Kind::MutatingWebhookConfiguration, Scope::Cluster),
+        (Kind::ValidatingWebhookConfiguration, Scope::Cluster),
+        (Kind::ApiService, Scope::Cluster),
+        (Kind::CustomResourceDefinition, Scope::Cluster),
+        (Kind::Deployment, Scope::Cluster),
+        // They tell which pods stay.
+        (Kind::DaemonSet, Scope::Cluster),
+        // A pod that names none may get the default one.
+        (Kind::PriorityClass, Scope::Cluster),
+    ];
+    let pods = |nodes: &[String]| -> Vec<(Kind, Scope)> {
+        match nodes.len() > NODES_EACH {
+            true => vec![(Kind::Pod, Scope::Cluster)],
+            false => nodes.iter().map(|node| (Kind::Pod, Scope::Node(node.clone()))).collect(),
+        }
+    };
+    first.extend(pods(question.names));
+    let (reader, mut snapshot) = begin(connection, &first).await?;
+    let nodes = choose(&snapshot)?;
+    if question.names.is_empty() {
+        reader.read(&pods(&nodes), &mut snapshot).await?;
+    }
+    // A way out may add flags: what they let the drain take is read, too.
+    let flags = match question.each {
+        true => question.flags.clone(),
+        false => DrainFlags {
+            force: true,
+            ignore_daemonsets: true,
+            delete_emptydir_data: true,
+            ..question.flags.clone()
+        },
+    };
+    let question = &Question { flags: &flags, ..*question };
+    reader.read(&drainers::set_in(&snapshot, &nodes), &mut snapshot).await?;
+    let removed = removed_namespaces(&snapshot, &nodes, &flags);
+    if snapshot.deployments.all().is_err() {
+        let namespace = one_namespace(connection);
+        crate::tell!(
+            "note: not allowed to list deployments everywhere, so only in namespace {namespace}"
+        );
+        reader.read(&[(Kind::Deployment, Scope::Namespace(namespace))], &mut snapshot).await?;
+    }
+    read_namespaced(&reader, &mut snapshot, &nodes, question, removed).await?;
+    if !question.each && nodes.iter().any(|node| control_plane::may_belong(&snapshot, node)) {
+        // Who may not list the pods of a node learns which right that takes.
+        let refused = nodes.iter().any(|node| snapshot.pods.on_node(node).is_err());
+        let pods =
+            if refused { Scope::Cluster } else { Scope::Namespace("kube-system".to_owned()) };
+        let parts =
+            [(Kind::Pod, pods), (Kind::EndpointSlice, Scope::Namespace("default".to_owned()))];
+        reader.read(&parts, &mut snapshot).await?;
+        crate::commands::reading::control_plane::of_installers(&reader, &mut snapshot).await?;
+    }
+    account(&reader);
+    Ok((reader, snapshot, nodes))
+}
+
+/// Namespaces of the pods that the drain removes.
+fn removed_namespaces(
+    snapshot: &Snapshot,
+    nodes: &[String],
+    flags: &DrainFlags,
+) -> BTreeSet<String> {
+    let mut namespaces = BTreeSet::new();
+    for node in nodes {
+        for pod in snapshot.pods.on_node(node).into_iter().flatten() {
+            // A pod whose DaemonSet was not read yet may be removed.
+            if matches!(
+                drain::filter(snapshot, pod, flags, snapshot.observed_at),
+                Filtered::Remove | Filtered::Unknown(_)
+            ) {
+                namespaces.insert(pod.metadata.namespace.to_string());
+            }
+        }
+    }
+    namespaces
+}
+
+async fn read_namespaced(
+    reader: &Reader,
+    snapshot: &mut Snapshot,
+    nodes: &[String],
+    question: &Question<'_>,
+    removed: BTreeSet<String>,
+) -> Result<(), Failure> {
+    let flags = question.flags;
+    let removed: BTreeSet<String> = if snapshot.daemon_sets.all().is_ok() {
+        removed
+    } else {
+        let pods = nodes.iter().flat_map(|node| snapshot.pods.on_node(node).into_iter().flatten());
+        let daemons = pods
+            .filter(|pod| pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet"));
+        let daemons = daemons.map(|pod| pod.metadata.namespace.to_string()).collect();
+        parts(reader, snapshot, &[], &[(&[Kind::DaemonSet], &daemons)]).await?;
+        removed_namespaces(snapshot, nodes, flags)
+    };
+    if removed.is_empty() {
+        // Whether another replica of a model answers, the pods of other nodes tell.
+        let serves =
+            |node: &String| snapshot.pods.seen_on(node).any(|pod| models::of(pod).is_some());
+        if nodes.iter().any(serves) {
+            reader.read(&[(Kind::Pod, Scope::Cluster)], snapshot).await?;
+        }
+        return Ok(());
+    }
+    let mut release = called_namespaces(snapshot);
+    release.extend(removed.iter().cloned());
+    // Where a replacement lands hangs on the pods of every node.
+    let mut whole = vec![Kind::Pod];
+    whole.extend(creation::policies(snapshot));
+    let owners = [
+        Kind::ReplicaSet,
+        Kind::ReplicationController,
+        Kind::StatefulSet,
+        Kind::Job,
+        Kind::PodDisruptionBudget,
+        // They take away the replicas that a remedy would add.
+        Kind::HorizontalPodAutoscaler,
+        Kind::ResourceQuota,
+        Kind::LimitRange,
+        Kind::Lease,
+    ];
+    let serving = [Kind::Service, Kind::EndpointSlice];
+    parts(reader, snapshot, &whole, &[(&owners, &removed), (&serving, &release)]).await?;
+    if snapshot.pods.all().is_err() {
+        parts(reader, snapshot, &[], &[(&[Kind::Pod], &release)]).await?;
+    }
+    read_for_creation(reader, snapshot, nodes, &removed).await?;
+    read_storage(reader, snapshot, nodes, flags).await?;
+    if question.each {
+        // Who is preempted differs from node to node: all that may be.
+        let mut priorities = snapshot.pods.seen().iter().map(|pod| preemption::priority(&pod.spec));
+        let first = priorities.next();
+        if priorities.any(|other| Some(other) != first) {
+            let namespaces =
+                snapshot.pods.seen().iter().map(|pod| pod.metadata.namespace.to_string()).collect();
+            return read_owners(reader, snapshot, &namespaces).await;
+        }
+        return Ok(());
+    }
+    read_victims(reader, snapshot, nodes, flags).await
+}
+
+/// Reads what becomes of pods that replacements preempt, if there may be any. Which those are hangs
+/// on what is read.
+async fn read_victims(
+    reader: &Reader,
+    snapshot: &mut Snapshot,
+    nodes: &[String],
+    flags: &DrainFlags,
+) -> Result<(), Failure> {
+    let mut known: BTreeSet<String> = BTreeSet::new();
+    loop {
+        let namespaces: BTreeSet<String> = trace::victims(snapshot, nodes, flags)
+            .into_iter()
+            .map(|(namespace, _)| namespace)
+            .filter(|namespace| !known.contains(namespace))
+            .collect();
+        if namespaces.is_empty() {
+            return Ok(());
+        }
+        read_owners(reader, snapshot, &namespaces).await?;
+        known.extend(namespaces);
+    }
+}
+
+/// Reads what becomes of pods that are preempted in the namespaces.
+async fn read_owners(
+    reader: &Reader,
+    snapshot: &mut Snapshot,
+    namespaces: &BTreeSet<String>,
+) -> Result<(), Failure> {
+    let mut whole = vec![Kind::PodDisruptionBudget, Kind::RuntimeClass];
+    whole.extend(creation::policies(snapshot));
+    let kinds = [
+        Kind::ReplicaSet,
+        Kind::ReplicationController,
+        Kind::StatefulSet,
+        Kind::Job,
+        Kind::DaemonSet,
+        Kind::ResourceQuota,
+        Kind::LimitRange,
+        Kind::ServiceAccount,
+        Kind::Service,
+        Kind::EndpointSlice,
+    ];
+    parts(reader, snapshot, &whole, &[(&kinds, namespaces)]).await
+}
+
+/// Whether a pod asks for a resource that no node has: then a class of devices may stand for it.
+fn unlisted(snapshot: &Snapshot, spec: &PodSpec) -> bool {
+    let listed = |name: &str| {
+        let mut nodes = snapshot.nodes.seen().iter();
+        nodes.any(|node| node.status.allocatable.iter().any(|(listed, _)| listed.as_str() == name))
+    };
+    let asked = scheduling::requests(spec);
+    asked.iter().any(|(name, count)| *count > 0 && name.contains('/') && !listed(name))
+}
+
+/// Reads what the volumes and dynamic resource claims of the evicted pods hang on, if they have
+/// any.
+async fn read_storage(
+    reader: &Reader,
+    snapshot: &mut Snapshot,
+    nodes: &[String],
+    flags: &DrainFlags,
+) -> Result<(), Failure> {
+    let (mut claims, mut devices, mut disks, mut made) =
+        (BTreeSet::new(), BTreeSet::new(), false, false);
+    for pod in nodes.iter().flat_map(|node| snapshot.pods.on_node(node).into_iter().flatten()) {
+        if matches!(drain::filter(snapshot, pod, flags, snapshot.observed_at), Filtered::Keep(_)) {
+            continue;
+        }
+        let owner = workloads::owner(snapshot, pod);
+        let namespace: &String = &pod.metadata.namespace;
+        if matches!(owner, Owner::StatefulSet(set) if !set.spec.volume_claim_templates.is_empty()) {
+            claims.insert(namespace.clone());
+        }
+        for spec in
+            std::iter::once(&*pod.spec).chain(owner.template().map(|template| &*template.spec))
+        {
+            for volume in &spec.volumes {
+                if volume.persistent_volume_claim.is_some() || volume.ephemeral.is_some() {
+                    claims.insert(namespace.clone());
+                }
+                made |= volume.ephemeral.is_some();
+                disks |= volume.aws_elastic_block_store.is_some()
+                    || volume.gce_persistent_disk.is_some()
+                    || volume.azure_disk.is_some()
+                    || volume.cinder.is_some()
+                    || volume.portworx_volume.is_some()
+                    || volume.csi.is_some();
+            }
+            if !spec.resource_claims.is_empty() || unlisted(snapshot, spec) {
+                devices.insert(namespace.clone());
+            }
+        }
+    }
+    if !devices.is_empty() {
+        parts(reader, snapshot, &[Kind::DeviceClass], &[(&[Kind::ResourceClaim], &devices)])
+            .await?;
+    }
+    if !claims.is_empty() {
+        let claimed = [(&[Kind::PersistentVolumeClaim][..], &claims)];
+        parts(reader, snapshot, &[Kind::PersistentVolume], &claimed).await?;
+        made |= claims.iter().any(|namespace| match snapshot.claims.in_namespace(namespace) {
+            Ok(claims) => claims.iter().any(|claim| claim.spec.volume_name.is_empty()),
+            Err(_) => true,
+        });
+        disks |= snapshot.volumes.all().map_or(true, |volumes| {
+            volumes.iter().any(|volume| scheduling::driver(volume).is_some())
+        });
+    }
+    if claims.is_empty() && !disks {
+        return Ok(());
+    }
+    // A claim that is made anew has a class too, and one that is missing is made by its
+    // StatefulSet.
+    let statefully = claims.iter().any(|namespace| {
+        let sets = snapshot.stateful_sets.in_namespace(namespace);
+        sets.is_ok_and(|sets| sets.iter().any(|set| !set.spec.volume_claim_templates.is_empty()))
+    });
+    let mut wanted = Vec::new();
+    if made || statefully {
+        wanted.push((Kind::StorageClass, Scope::Cluster));
+    }
+    if made || statefully || disks {
+        wanted.extend([
+            (Kind::CsiNode, Scope::Cluster),
+            (Kind::CsiDriver, Scope::Cluster),
+            (Kind::VolumeAttachment, Scope::Cluster),
+        ]);
+    }
+    reader.read(&wanted, snapshot).await?;
+    let mut drivers = snapshot.csi_nodes.seen().iter().flat_map(|node| &node.spec.drivers);
+    if drivers.any(|driver| driver.allocatable.count.is_some()) {
+        // A node's limit counts the volumes of all its pods, whatever their namespace.
+        reader.read(&[(Kind::PersistentVolumeClaim, Scope::Cluster)], snapshot).await?;
+        reader
+            .read(
+                &[(Kind::PersistentVolume, Scope::Cluster), (Kind::StorageClass, Scope::Cluster)],
+                snapshot,
+            )
+            .await?;
+    }
+    Ok(())
+}
+
+/// Reads what decides whether new pods are created, as far as the pods of the nodes name it.
+async fn read_for_creation(
+    reader: &Reader,
+    snapshot: &mut Snapshot,
+    nodes: &[String],
+    removed: &BTreeSet<String>,
+) -> Result<(), Failure> {
+    let named = |name: &Option<String>| name.as_deref().is_some_and(|name| !name.is_empty());
+    let (mut accounts, mut runtimes) = (BTreeSet::new(), false);
+    let pods = nodes.iter().flat_map(|node| snapshot.pods.on_node(node).into_iter().flatten());
+    for pod in pods.filter(|pod| removed.contains(pod.metadata.namespace.as_str())) {
+        // The template can name another account or class than the pod, as in a rollout.
+        let owner = workloads::owner(snapshot, pod);
+        for spec in
+            std::iter::once(&*pod.spec).chain(owner.template().map(|template| &*template.spec))
+        {
+            if spec.service_account_name.as_deref().is_some_and(creation::named_account) {
+                accounts.insert(pod.metadata.namespace.to_string());
+            }
+            runtimes |= named(&spec.runtime_class_name);
+        }
+    }
+    let whole: &[Kind] = if runtimes { &[Kind::RuntimeClass] } else { &[] };
+    parts(reader, snapshot, whole, &[(&[Kind::ServiceAccount], &accounts)]).await
+}

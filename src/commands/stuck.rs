@@ -1,0 +1,83 @@
+//! `stuck`: which drains do not end now, and why.
+
+use std::time::Instant;
+
+use clap::Args;
+
+use crate::checks::assessed::Request;
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::files;
+use crate::cluster::progress::Progress;
+use crate::cluster::snapshot::Snapshot;
+use crate::document::finding::Verdict;
+use crate::gpustack::install::Found;
+use crate::kubernetes::drain::DrainFlags;
+use crate::maintenance::stuck;
+use crate::remediation;
+use crate::render::stuck::StuckNodes;
+
+use crate::commands::common::answer::{Given, Question};
+use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::ViewFlags;
+use crate::commands::common::rights::Rights;
+use crate::commands::reading;
+
+/// Arguments of `stuck`.
+#[derive(Args, Clone, Debug)]
+pub struct StuckArgs {
+    /// Flags of every view.
+    #[command(flatten)]
+    pub view: ViewFlags,
+}
+
+impl Question for StuckArgs {
+    type Document = StuckNodes;
+
+    const NAME: &'static str = "stuck";
+
+    const FORETELLS: bool = true;
+
+    fn given(&self) -> Given<'_> {
+        self.view.given()
+    }
+
+    fn rights(&self) -> Rights {
+        reading::drain::rights()
+    }
+
+    async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+        let flags = DrainFlags::default();
+        let question = reading::drain::Question { names: &[], each: false, flags: &flags };
+        let held = |snapshot: &Snapshot| {
+            snapshot
+                .nodes
+                .all()
+                .map_err(|missing| Failure::unreadable(missing.to_string(), None))?;
+            Ok(stuck::held(snapshot))
+        };
+        let (snapshot, _) = reading::drain::read(connection, &question, held).await?;
+        Ok(snapshot)
+    }
+
+    fn namespace(&self, _: &Snapshot, connection: &ConnectionFlags) -> Option<String> {
+        connection.namespace.clone()
+    }
+
+    fn assess(
+        &self,
+        snapshot: &Snapshot,
+        found: &Found<'_>,
+        request: &Request,
+    ) -> Result<(StuckNodes, Verdict), Failure> {
+        snapshot.nodes.all().map_err(|missing| {
+            let hint = format!("capture them, too: {}", files::capture_command(&files::MOST));
+            Failure::unreadable(format!("cannot tell who is drained: {missing}"), Some(hint))
+        })?;
+        let _working = Progress::new("playing the drains", Instant::now());
+        let document = stuck::assess(snapshot, found, request, |drain, request| {
+            remediation::add(drain, snapshot, found, request);
+        });
+        let verdict = document.verdict;
+        Ok((document, verdict))
+    }
+}

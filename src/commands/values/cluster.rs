@@ -1,0 +1,105 @@
+//! What the values depend on, from the cluster.
+
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::kinds::Kind;
+use crate::cluster::live::Reader;
+use crate::cluster::live::release::ReleaseError;
+use crate::cluster::snapshot::{Scope, Snapshot};
+use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::SourceFlags;
+use crate::commands::common::installs;
+use crate::commands::reading;
+use crate::gpustack::components::ComponentId;
+use crate::gpustack::install::{self, Found, Install};
+use crate::render::yaml;
+use crate::values::source::Source;
+
+/// Kinds that are read.
+pub const KINDS: [Kind; 4] = [
+    Kind::Node,
+    Kind::Deployment,
+    Kind::MutatingWebhookConfiguration,
+    Kind::ValidatingWebhookConfiguration,
+];
+
+/// Reads the nodes, and what tells the install.
+///
+/// # Errors
+/// The cluster cannot be reached, or the files cannot be read.
+pub async fn read(
+    source: &SourceFlags,
+    connection: &ConnectionFlags,
+) -> Result<(Option<Reader>, Snapshot), Failure> {
+    if !source.filename.is_empty() {
+        return Ok((None, reading::from_files(source)?));
+    }
+    let (reader, mut snapshot) =
+        reading::begin(connection, &KINDS.map(|kind| (kind, Scope::Cluster))).await?;
+    if snapshot.deployments.all().is_err() {
+        let here = Scope::Namespace(reading::one_namespace(connection));
+        reader.read(&[(Kind::Deployment, here)], &mut snapshot).await?;
+    }
+    Ok((Some(reader), snapshot))
+}
+
+/// The install; `None` where there is none, or none can be told.
+///
+/// # Errors
+/// There are several, and nobody says which.
+pub fn install<'a>(
+    snapshot: &'a Snapshot,
+    release: Option<&str>,
+    connection: &ConnectionFlags,
+) -> Result<Option<Install<'a>>, Failure> {
+    let namespace = reading::views::namespace_of(snapshot, connection);
+    match install::find(snapshot, release, namespace.as_deref()) {
+        Found::One(install) => Ok(Some(install)),
+        Found::Several(found) => installs::which(found).map(Some),
+        Found::None | Found::Unknown(_) => Ok(None),
+    }
+}
+
+/// The values of the running release, as `helm get values -o yaml` prints them.
+///
+/// # Errors
+/// There is no such release, or its Secret cannot be read.
+pub async fn installed(
+    reader: &Reader,
+    install: Option<&Install<'_>>,
+    release: Option<&str>,
+    connection: &ConnectionFlags,
+) -> Result<Source, Failure> {
+    let Some(release) = release.or(install.map(|install| install.release)) else {
+        let hint = "say which release it is, with --release NAME and -n NAMESPACE".to_owned();
+        return Err(Failure::unreadable(
+            "there is no GPUStack installation to be found",
+            Some(hint),
+        ));
+    };
+    let namespace = match (&connection.namespace, install) {
+        (Some(namespace), _) => namespace.clone(),
+        (None, Some(install)) => namespace_of(install).to_owned(),
+        (None, None) => reading::one_namespace(connection),
+    };
+    let by_hand =
+        format!("helm get values {release} -n {namespace} | kubectl gpustack-ha values lint -");
+    let values = reader.release_values(&namespace, release).await.map_err(|error| match error {
+        ReleaseError::Connect(error) => error.into(),
+        error => Failure::unreadable(
+            format!("cannot read the values of release {release}: {error}"),
+            Some(format!("whoever may can ask: {by_hand}")),
+        ),
+    })?;
+    let mut text = Vec::new();
+    if !values.is_null() {
+        yaml::write(&values, &mut text)
+            .map_err(|error| Failure::unreadable(error.to_string(), None))?;
+    }
+    Ok(Source::text(&format!("release {release} ({namespace})"), String::from_utf8_lossy(&text)))
+}
+
+/// The release's namespace; `namespaceOverride` moves the worker alone.
+fn namespace_of<'a>(install: &Install<'a>) -> &'a str {
+    let other = install.components.iter().find(|(id, _)| *id != ComponentId::Worker);
+    other.map_or(install.namespace, |(_, deployment)| deployment.metadata.namespace.as_str())
+}

@@ -1,0 +1,83 @@
+//! Values files, read and written.
+
+use std::fs::{self, File, OpenOptions};
+use std::io::{self, Read, Write};
+use std::path::Path;
+
+use tempfile::NamedTempFile;
+
+use crate::commands::common::failure::Failure;
+use crate::values::source::{Source, Unreadable};
+
+/// More than this is no values file.
+const LARGEST: u64 = 64 << 20;
+
+/// Reads a values file; `-` is standard input.
+///
+/// # Errors
+/// It cannot be read, or holds no text.
+pub fn open(path: &Path) -> Result<Source, Unreadable> {
+    let (name, bytes) = if path.as_os_str() == "-" {
+        ("standard input".to_owned(), read(io::stdin().lock()))
+    } else {
+        (path.display().to_string(), File::open(path).and_then(read))
+    };
+    let bytes = bytes.map_err(|error| Unreadable {
+        name: name.clone(),
+        place: None,
+        what: match error.kind() {
+            io::ErrorKind::NotFound => "no such file".to_owned(),
+            io::ErrorKind::IsADirectory => "it is a directory, and helm takes files".to_owned(),
+            _ => error.to_string(),
+        },
+        hint: None,
+    })?;
+    Source::decode(&name, &bytes)
+}
+
+fn read(reader: impl Read) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    reader.take(LARGEST + 1).read_to_end(&mut bytes)?;
+    if bytes.len() as u64 > LARGEST {
+        return Err(io::Error::other(format!("over the limit of {} MiB", LARGEST >> 20)));
+    }
+    Ok(bytes)
+}
+
+/// Writes a file that does not exist yet.
+///
+/// # Errors
+/// It exists, or cannot be written.
+pub fn create(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
+    let mut file = OpenOptions::new().write(true).create_new(true).open(path).map_err(|error| {
+        if error.kind() == io::ErrorKind::AlreadyExists {
+            let hint = "name another file, or write over this one with --force".to_owned();
+            Failure::usage(format!("{} exists", path.display()), Some(hint))
+        } else {
+            unwritten(path, &error)
+        }
+    })?;
+    file.write_all(bytes).map_err(|error| unwritten(path, &error))
+}
+
+/// Writes over a file, whole or not at all; what a link leads to stays behind it.
+///
+/// # Errors
+/// It cannot be written.
+pub fn replace(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
+    let written = || {
+        let path = fs::canonicalize(path)?;
+        let folder = path.parent().ok_or(io::ErrorKind::InvalidInput)?;
+        let mut file = NamedTempFile::new_in(folder)?;
+        file.write_all(bytes)?;
+        file.as_file().set_permissions(fs::metadata(&path)?.permissions())?;
+        file.as_file().sync_all()?;
+        file.persist(path)?;
+        Ok(())
+    };
+    written().map_err(|error: io::Error| unwritten(path, &error))
+}
+
+fn unwritten(path: &Path, error: &io::Error) -> Failure {
+    Failure::unreadable(format!("cannot write {}: {error}", path.display()), None)
+}

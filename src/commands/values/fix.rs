@@ -1,0 +1,68 @@
+//! `values lint --fix`: shows what it would change, and changes it when told to.
+
+use std::io::{self, BufRead, IsTerminal, Write};
+use std::path::PathBuf;
+
+use similar::TextDiff;
+
+use crate::commands::common::failure::Failure;
+use crate::text::harmless;
+use crate::values::fix::Mended;
+use crate::values::source::Source;
+
+use crate::commands::values::files;
+
+/// Shows the difference, and writes the files if that is wanted. Tells whether they are as they
+/// should be now.
+///
+/// # Errors
+/// A file cannot be written.
+pub fn offer(paths: &[PathBuf], old: &[Source], new: &Mended, yes: bool) -> Result<bool, Failure> {
+    let Mended { sources: new, withheld } = new;
+    for why in withheld {
+        crate::tell!("note: {}", harmless(why, false));
+    }
+    let changed: Vec<(&PathBuf, &Source)> = paths
+        .iter()
+        .zip(old)
+        .zip(new)
+        .filter(|((_, old), new)| old.text != new.text)
+        .map(|((path, _), new)| (path, new))
+        .collect();
+    if changed.is_empty() {
+        if withheld.is_empty() {
+            crate::tell!("note: nothing here has one right fix; values lint says what is left");
+        }
+        return Ok(true);
+    }
+    let text: String = old.iter().zip(new).map(|(old, new)| difference(old, new)).collect();
+    crate::commands::common::output::printed(io::stdout().lock().write_all(text.as_bytes()))?;
+    if !yes && !agreed() {
+        crate::tell!("note: nothing was written; --yes writes it");
+        return Ok(false);
+    }
+    for (path, source) in changed {
+        files::replace(path, &source.encode())?;
+        crate::tell!("note: wrote {}", harmless(&source.name, false));
+    }
+    Ok(true)
+}
+
+/// The difference as `diff -u` prints it.
+fn difference(old: &Source, new: &Source) -> String {
+    let diff = TextDiff::from_lines(&old.text, &new.text)
+        .unified_diff()
+        .header(&old.name, &new.name)
+        .to_string();
+    diff.lines().map(|line| format!("{}\n", harmless(line, false))).collect()
+}
+
+fn agreed() -> bool {
+    if !io::stdin().is_terminal() || !io::stderr().is_terminal() {
+        return false;
+    }
+    crate::text::aside::question("Write this? [y/N] ");
+    let mut answer = String::new();
+    let read = io::stdin().lock().read_line(&mut answer);
+    read.is_ok() && matches!(answer.trim(), "y" | "Y" | "yes")
+}

@@ -1,0 +1,112 @@
+//! `values generate`: a values file for a cluster.
+
+use std::io::{self, Write};
+use std::path::PathBuf;
+
+use clap::Args;
+
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::{InstallFlags, SourceFlags};
+use crate::commands::common::rights;
+use crate::commands::reading;
+use crate::document::kubectl::Kubectl;
+use crate::gpustack::install::{Install, Mode};
+use crate::values::generate::{Site, generate};
+
+use crate::commands::values::{cluster, files, nodes as count};
+
+/// Arguments of `values generate`.
+#[derive(Args, Clone, Debug)]
+#[command(
+    after_help = "Exit codes: 0 written; 2 usage, or FILE exists; 3 the cluster cannot be read, \
+        or its installation takes no values."
+)]
+pub struct GenerateArgs {
+    /// Assume this many nodes, and read no cluster
+    #[arg(long = "nodes", id = "count", value_name = "N", value_parser = count, conflicts_with = "filename")]
+    pub nodes: Option<usize>,
+
+    /// Write to this file instead of standard output
+    #[arg(short = 'O', long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
+    pub output_file: Option<PathBuf>,
+
+    /// Write over FILE if it exists
+    #[arg(long, requires = "output_file")]
+    pub force: bool,
+
+    /// Where the nodes and the install are read from.
+    #[command(flatten)]
+    pub source: SourceFlags,
+
+    /// Which install.
+    #[command(flatten)]
+    pub install: InstallFlags,
+}
+
+/// Runs the command; the result is the exit code.
+///
+/// # Errors
+/// The nodes cannot be counted; an install that takes no values; a file that exists, or cannot be
+/// written.
+pub async fn run(args: &GenerateArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
+    if args.source.explain_rbac {
+        let kubectl = Kubectl::new(connection.repeat());
+        return rights::print(
+            "values-generate",
+            &crate::commands::values::rights(false),
+            connection.namespace.as_deref(),
+            &kubectl,
+        );
+    }
+    let site = match args.nodes {
+        Some(nodes) => Site::of_size(nodes),
+        None => site(args, connection).await?,
+    };
+    let text = generate(&site);
+    match &args.output_file {
+        None => crate::commands::common::output::printed(
+            io::stdout().lock().write_all(text.as_bytes()),
+        )?,
+        Some(path) if args.force && path.exists() => files::replace(path, text.as_bytes())?,
+        Some(path) => files::create(path, text.as_bytes())?,
+    }
+    Ok(0)
+}
+
+async fn site(args: &GenerateArgs, connection: &ConnectionFlags) -> Result<Site, Failure> {
+    let (reader, snapshot) = cluster::read(&args.source, connection).await?;
+    if let Some(reader) = &reader {
+        reading::account(reader);
+    }
+    let install = cluster::install(&snapshot, args.install.release.as_deref(), connection)?;
+    if let Some(why) = install.as_ref().and_then(unreachable_by_values) {
+        return Err(Failure::unreadable(
+            "no values file would reach this installation",
+            Some(why.to_owned()),
+        ));
+    }
+    let site = Site::of(&snapshot, install.as_ref()).map_err(|missing| {
+        let hint = "say how many take replicas with --nodes N".to_owned();
+        Failure::unreadable(format!("cannot count the nodes: {missing}"), Some(hint))
+    })?;
+    if site.nodes == 0 {
+        let hint = "a node has to be Ready, and to have no taint but the control plane's; \
+            --nodes N assumes some"
+            .to_owned();
+        return Err(Failure::unreadable("no node of this cluster takes replicas", Some(hint)));
+    }
+    Ok(site)
+}
+
+/// Why an install takes no values.
+fn unreachable_by_values(install: &Install<'_>) -> Option<&'static str> {
+    match install.mode {
+        Mode::Chart => None,
+        Mode::Outside => Some(
+            "its worker runs outside the cluster and is called by one address: run one replica of \
+                it",
+        ),
+        Mode::Image => Some("GPUStack itself renders the worker, and the worker installs the rest"),
+    }
+}

@@ -1,0 +1,295 @@
+//! `values lint`: what is wrong with values files.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+
+use crate::checks::{assessed, finding, object};
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::snapshot::Snapshot;
+use crate::commands::common::answer::exit;
+use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::{
+    FailOn, InstallFlags, OutputFlags, SourceFlags, accepted, verdict,
+};
+use crate::commands::common::rights;
+use crate::commands::reading;
+use crate::document::accepted::Accepted;
+use crate::document::finding::{Certainty, Finding, Location, NotAssessed, Remedy, Verdict};
+use crate::document::kubectl::Kubectl;
+use crate::gpustack::install::Install;
+use crate::gpustack::setting::{Home, version};
+use crate::render::values_lint::{Summary, ValuesLint};
+use crate::values::chart::{Of, Release};
+use crate::values::fix::{harmless, mended};
+use crate::values::lint::{Fault, Nodes, lint_all};
+use crate::values::reader::Values;
+use crate::values::releases::releases;
+use crate::values::source::{Source, Unreadable};
+
+use crate::commands::values::{cluster, files, fix, nodes as count};
+
+/// Arguments of `values lint`.
+#[derive(Args, Clone, Debug)]
+#[command(
+    after_help = "Exit codes: 0 safe; 1 at-risk or unsafe (see --fail-on); 2 usage; 3 a file or \
+        the cluster cannot be read, or helm would reject a file."
+)]
+pub struct LintArgs {
+    /// Values files in the order of helm's -f, or - for standard input
+    #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
+    pub files: Vec<PathBuf>,
+
+    /// Assume this many nodes can run replicas
+    #[arg(long = "nodes", id = "count", value_name = "N", value_parser = count, conflicts_with_all = ["cluster", "filename"])]
+    pub nodes: Option<usize>,
+
+    /// Count the nodes of the current or named cluster
+    // Elsewhere this is kubectl's flag, which takes its value after a space too; here a file may
+    // follow it.
+    #[arg(long, value_name = "NAME", num_args = 0..=1, require_equals = true, default_missing_value = "")]
+    pub cluster: Option<String>,
+
+    /// Assume this version of the operator's chart
+    ///
+    /// It applies where the files name none. Keys of later versions are reported.
+    #[arg(long, value_name = "VERSION")]
+    pub chart_version: Option<String>,
+
+    /// Check the values of the running release
+    ///
+    /// Files are added to them as an upgrade would add them.
+    #[arg(long, conflicts_with = "filename")]
+    pub installed: bool,
+
+    /// Fix what has one correct fix, after asking
+    #[arg(long, conflicts_with = "installed")]
+    pub fix: bool,
+
+    /// Write the changes of --fix without asking
+    #[arg(long, requires = "fix")]
+    pub yes: bool,
+
+    /// Exit 1 on at-risk, unsafe or never
+    #[arg(long, value_parser = verdict(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
+    pub fail_on: FailOn,
+
+    /// Ignore these findings in the verdict
+    #[arg(long, value_name = "CODE[=KEY]", value_parser = accepted, value_delimiter = ',', help_heading = "Verdict")]
+    pub accept: Vec<Accepted>,
+
+    /// Where nodes are read from.
+    #[command(flatten)]
+    pub source: SourceFlags,
+
+    /// Which install.
+    #[command(flatten)]
+    pub install: InstallFlags,
+
+    /// How the answer is printed.
+    #[command(flatten)]
+    pub output: OutputFlags,
+}
+
+/// Runs the command; the result is the exit code.
+///
+/// # Errors
+/// No file, or one that helm would refuse; a cluster that cannot be read.
+pub async fn run(args: &LintArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
+    if args.source.explain_rbac {
+        let kubectl = Kubectl::new(connection.repeat());
+        return rights::print(
+            "values-lint",
+            &crate::commands::values::rights(args.installed),
+            connection.namespace.as_deref(),
+            &kubectl,
+        );
+    }
+    if args.files.is_empty() && !args.installed {
+        return Err(no_file(args));
+    }
+    let mut sources =
+        args.files.iter().map(|file| files::open(file)).collect::<Result<Vec<_>, Unreadable>>()?;
+    let asked = args.installed || args.cluster.is_some() || !args.source.filename.is_empty();
+    let (reader, snapshot) = match asked {
+        true => cluster::read(&args.source, connection)
+            .await
+            .map(|(reader, snapshot)| (reader, Some(snapshot)))?,
+        false => (None, None),
+    };
+    let release = args.install.release.as_deref();
+    // Files are judged whatever is installed.
+    let install = match &snapshot {
+        Some(snapshot) if args.installed => cluster::install(snapshot, release, connection)?,
+        _ => None,
+    };
+    if let Some(reader) = &reader {
+        if args.installed {
+            // Files given besides are what an upgrade would add.
+            sources.insert(
+                0,
+                cluster::installed(reader, install.as_ref(), release, connection).await?,
+            );
+        }
+        reading::account(reader);
+    }
+    let nodes = nodes(args, snapshot.as_ref())?;
+    let known = known(args, install.as_ref());
+    if args.fix {
+        return mend(args, sources, &known, nodes);
+    }
+    let releases = releases(sources, &known)?;
+    let document = document(args, &releases, &known, nodes, snapshot.as_ref(), install.as_ref());
+    crate::commands::common::output::print(&document, &args.output)?;
+    crate::commands::common::output::note_unmatched(&args.accept, &document);
+    Ok(exit(document.verdict, Some(args.fail_on)))
+}
+
+/// What is known of the release before its files are read.
+fn known(args: &LintArgs, install: Option<&Install<'_>>) -> Release {
+    let installed = install.and_then(Install::home).unwrap_or_default();
+    let version = args.chart_version.as_deref().map_or(installed.version, version);
+    Release {
+        of: match install {
+            None => Of::Unknown,
+            Some(install) if install.carried => Of::Gpustack,
+            Some(_) => Of::Operator,
+        },
+        home: Home { version, ..Home::default() },
+        ..Release::default()
+    }
+}
+
+/// Offers the fixes; the exit code is that of the files as they are afterwards.
+fn mend(
+    args: &LintArgs,
+    sources: Vec<Source>,
+    known: &Release,
+    nodes: Nodes<'_>,
+) -> Result<u8, Failure> {
+    if args.files.iter().any(|file| !Path::is_file(file)) {
+        let hint = "save it to a file first".to_owned();
+        return Err(Failure::usage("--fix changes files alone", Some(hint)));
+    }
+    let new = mended(sources.clone(), known, nodes)?;
+    let done = fix::offer(&args.files, &sources, &new, args.yes)?;
+    let new = new.sources;
+    let releases = releases(if done { new } else { sources }, known)?;
+    let findings = findings(args, &releases, lint_all(&releases, nodes));
+    Ok(exit(Verdict::of(&findings), Some(args.fail_on)))
+}
+
+fn no_file(args: &LintArgs) -> Failure {
+    let hint = if args.source.filename.is_empty() {
+        "name the values files, - for standard input, or --installed for those of the running \
+            release"
+    } else {
+        "values files go without -f, which is for the objects of a cluster: values lint FILE"
+    };
+    Failure::usage("no values file given", Some(hint.to_owned()))
+}
+
+/// The nodes, where they are known.
+fn nodes<'a>(args: &LintArgs, snapshot: Option<&'a Snapshot>) -> Result<Nodes<'a>, Failure> {
+    let Some(snapshot) = snapshot else {
+        return Ok(args.nodes.map_or(Nodes::Unknown, Nodes::Count));
+    };
+    match snapshot.nodes.all() {
+        Ok(_) => Ok(args.nodes.map_or(Nodes::Of(snapshot), Nodes::Count)),
+        // The values are what was asked for.
+        Err(_) if args.installed && args.cluster.is_none() => {
+            Ok(args.nodes.map_or(Nodes::Unknown, Nodes::Count))
+        }
+        Err(missing) => Err(Failure::unreadable(
+            format!("cannot count the nodes: {missing}"),
+            Some("say how many take replicas with --nodes N".to_owned()),
+        )),
+    }
+}
+
+/// What is wrong, worst first.
+fn findings(args: &LintArgs, releases: &[Values], faults: Vec<Fault>) -> Vec<Finding> {
+    let sources = sources(releases);
+    let mut findings: Vec<Finding> = faults.into_iter().map(|fault| told(sources, fault)).collect();
+    for finding in &mut findings {
+        finding.accepted = args.accept.iter().any(|accepted| accepted.covers(finding));
+    }
+    findings.sort_by_key(|finding| std::cmp::Reverse(finding.severity));
+    findings
+}
+
+/// The files, which all releases share.
+fn sources(releases: &[Values]) -> &[Source] {
+    releases.first().map(|values| &*values.sources).unwrap_or_default()
+}
+
+fn document(
+    args: &LintArgs,
+    releases: &[Values],
+    known: &Release,
+    nodes: Nodes<'_>,
+    snapshot: Option<&Snapshot>,
+    install: Option<&Install<'_>>,
+) -> ValuesLint {
+    let faults = lint_all(releases, nodes);
+    let fixable = harmless(sources(releases), known, nodes, &faults).len();
+    let findings = findings(args, releases, faults);
+    let mut not_assessed = Vec::new();
+    let more: BTreeSet<&String> = releases.iter().flat_map(|values| &values.release.more).collect();
+    not_assessed.extend(more.into_iter().map(|more| {
+        NotAssessed {
+            what: format!("values from {more}"),
+            why: "the release names them, and they were not given: name the file before this one"
+                .to_owned(),
+            affects_verdict: false,
+            missing_right: None,
+        }
+    }));
+    if matches!(nodes, Nodes::Unknown) {
+        not_assessed.push(NotAssessed {
+            what: "replicas against nodes".to_owned(),
+            why: "how many nodes take them is not known: --nodes N says so, and --cluster counts \
+                them"
+                .to_owned(),
+            affects_verdict: false,
+            missing_right: None,
+        });
+    }
+    let empty = Snapshot::default();
+    let header = assessed::header("ValuesLint", snapshot.unwrap_or(&empty), install);
+    let document = ValuesLint {
+        header,
+        files: sources(releases).iter().map(|source| source.name.clone()).collect(),
+        headline: Summary::default(),
+        verdict: Verdict::of(&findings),
+        findings,
+        not_assessed,
+        fixable,
+    };
+    document.summarized(releases.iter().all(|values| values.root.entries.is_empty()))
+}
+
+/// A fault as every document has findings.
+fn told(sources: &[Source], fault: Fault) -> Finding {
+    let source = &sources[fault.at.file];
+    let excerpt = source.excerpt(fault.at.start, fault.at.end);
+    let object = object("Values", "", &fault.path);
+    Finding {
+        evidence: Some(fault.renders)
+            .filter(|renders| !renders.is_empty())
+            .map(|renders| format!("renders {renders}"))
+            .into_iter()
+            .collect(),
+        consequence: fault.consequence,
+        remedy: Remedy::new(fault.advice).values_key(fault.setting),
+        location: Some(Location {
+            file: source.name.clone(),
+            line: excerpt.line,
+            column: excerpt.column(),
+            excerpt,
+        }),
+        values_key: Some(fault.path),
+        ..finding(fault.code, fault.severity, Certainty::Certain, object, fault.message)
+    }
+}

@@ -1,0 +1,68 @@
+//! `values`: the chart's values, checked and written.
+
+mod cluster;
+mod files;
+mod fix;
+mod generate;
+mod lint;
+
+use clap::{Args, Subcommand};
+
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::values::source::Unreadable;
+
+use crate::commands::common::failure::Failure;
+use crate::commands::common::rights::Rights;
+
+/// Arguments of `values`.
+#[derive(Args, Clone, Debug)]
+pub struct ValuesArgs {
+    /// What to do with them.
+    #[command(subcommand)]
+    pub command: ValuesCommand,
+}
+
+/// What can be done with values.
+#[derive(Clone, Debug, Subcommand)]
+pub enum ValuesCommand {
+    /// Find mistakes in values files, by line and column
+    Lint(Box<lint::LintArgs>),
+    /// Write highly available values for this cluster
+    Generate(Box<generate::GenerateArgs>),
+}
+
+/// Runs the command; the result is the exit code.
+///
+/// # Errors
+/// A wrong question; a file or a cluster that cannot be read.
+pub async fn run(args: &ValuesArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
+    match &args.command {
+        ValuesCommand::Lint(args) => lint::run(args, connection).await,
+        ValuesCommand::Generate(args) => generate::run(args, connection).await,
+    }
+}
+
+impl From<Unreadable> for Failure {
+    fn from(error: Unreadable) -> Self {
+        Self::unreadable(error.to_string(), error.hint)
+    }
+}
+
+/// What the commands list; `installed` is the Secret of the release.
+fn rights(installed: bool) -> Rights {
+    Rights {
+        kinds: cluster::KINDS.into(),
+        everywhere: &[],
+        secrets: installed,
+        kubeadm: false,
+        tries: &[],
+    }
+}
+
+/// At least one node.
+fn nodes(text: &str) -> Result<usize, String> {
+    text.parse()
+        .ok()
+        .filter(|count| *count > 0)
+        .ok_or_else(|| "a number of nodes, 1 or more".to_owned())
+}

@@ -1,0 +1,119 @@
+//! `verify`: whether GPUStack's control plane is highly available, as one list.
+
+use clap::{Args, value_parser};
+
+use crate::checks::assessed::Request;
+use crate::checks::verify;
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::kinds::Kind;
+use crate::cluster::snapshot::Snapshot;
+use crate::document::finding::Verdict;
+use crate::gpustack::install::{self, Found};
+use crate::remediation::advice;
+use crate::render::verify::Verification;
+
+use crate::commands::common::answer::{Given, Question, no_install};
+use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::{FailOn, RoutineFlags, ViewFlags};
+use crate::commands::common::rights::Rights;
+use crate::commands::reading::views::{self, Wanted};
+
+/// Arguments of `verify`.
+#[derive(Args, Clone, Debug)]
+#[command(
+    after_help = "Exit codes: 0 safe; 1 at-risk or unsafe (see --fail-on); 2 usage; 3 unknown, or \
+        the cluster or a file cannot be read.",
+    mut_arg("fail_on", |arg| arg.value_parser(value_parser!(FailOn))),
+    mut_arg("since", |arg| arg.conflicts_with("watch")),
+    mut_arg("metrics_to", |arg| arg.conflicts_with("watch")),
+)]
+pub struct VerifyArgs {
+    /// What is done each day.
+    #[command(flatten)]
+    pub routine: RoutineFlags,
+
+    /// Flags of every view.
+    #[command(flatten)]
+    pub view: ViewFlags,
+}
+
+impl VerifyArgs {
+    fn wanted(&self) -> Wanted {
+        Wanted {
+            cluster: &[
+                Kind::Node,
+                Kind::Namespace,
+                Kind::MutatingWebhookConfiguration,
+                Kind::ValidatingWebhookConfiguration,
+                Kind::ApiService,
+                Kind::CustomResourceDefinition,
+            ],
+            namespaced: &[
+                Kind::Pod,
+                Kind::ReplicaSet,
+                Kind::ReplicationController,
+                Kind::StatefulSet,
+                Kind::Job,
+                Kind::DaemonSet,
+                Kind::PodDisruptionBudget,
+                Kind::HorizontalPodAutoscaler,
+                Kind::Lease,
+                Kind::Service,
+            ],
+            ports: true,
+            all: false,
+            cluster_too: true,
+        }
+    }
+}
+
+impl Question for VerifyArgs {
+    type Document = Verification;
+
+    const NAME: &'static str = "verify";
+
+    fn given(&self) -> Given<'_> {
+        Given {
+            fail_on: self.view.fail_on.or(Some(FailOn::AtRisk)),
+            metrics_to: self.routine.metrics_to.as_deref(),
+            since: self.routine.since.as_deref(),
+            ..self.view.given()
+        }
+    }
+
+    fn rights(&self) -> Rights {
+        self.wanted().rights()
+    }
+
+    fn words(&self) -> Vec<String> {
+        Vec::new()
+    }
+
+    fn needs_install(&self) -> bool {
+        self.view.install.release.is_some()
+    }
+
+    async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+        views::read(connection, self.view.install.release.as_deref(), &self.wanted()).await
+    }
+
+    fn assess(
+        &self,
+        snapshot: &Snapshot,
+        found: &Found<'_>,
+        request: &Request,
+    ) -> Result<(Verification, Verdict), Failure> {
+        let namespace = request.namespace.as_deref();
+        // The general rules are for clusters without an install, not for a namespace beside it.
+        let beside = namespace.is_some() && matches!(found, Found::None);
+        if beside && !matches!(install::find(snapshot, None, None), Found::None) {
+            return Err(no_install(None, namespace));
+        }
+        let mut document = verify::assess(snapshot, found.one(), request);
+        advice::tried(&mut document.findings, snapshot, found.one(), |changed, install| {
+            verify::assess(changed, install, request).findings
+        });
+        let verdict = document.verdict;
+        Ok((document, verdict))
+    }
+}

@@ -1,0 +1,78 @@
+//! What an answer comes to if what is missing changes nothing.
+
+use serde::Serialize;
+
+use crate::document::finding::{Certainty, Finding, Severity, Verdict};
+use crate::document::outcome::DrainOutcome;
+
+/// The answer that holds where all of `what` does. The verdict itself stays `unknown`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Provided {
+    /// What has to hold, each as words behind `provided that`.
+    pub what: Vec<String>,
+    /// The verdict then.
+    pub verdict: Verdict,
+    /// How the drain ends then; `null` where none is asked about.
+    pub outcome: Option<DrainOutcome>,
+    /// Whether it ends like that in every simulation.
+    #[serde(skip)]
+    pub certainty: Certainty,
+    /// What decides the verdict then, in one sentence; `null` where no problem found.
+    pub why: Option<String>,
+}
+
+impl Provided {
+    /// By the findings that hold then; nothing where all is known.
+    pub fn new(what: Vec<String>, findings: &[Finding]) -> Option<Self> {
+        let known: Vec<Finding> = findings
+            .iter()
+            .filter(|finding| finding.severity != Severity::Unknown)
+            .cloned()
+            .collect();
+        (!what.is_empty()).then(|| Self {
+            what,
+            verdict: Verdict::of(&known),
+            outcome: None,
+            certainty: Certainty::Certain,
+            why: Finding::deciding(&known).map(|finding| finding.message.clone()),
+        })
+    }
+
+    /// The conditions, and what goes wrong even if they hold.
+    pub fn clause(&self) -> String {
+        let even = self.why.as_ref().map(|why| format!(". Even then, {why}"));
+        format!("provided that {}{}", self.conditions(), even.unwrap_or_default())
+    }
+
+    /// Several answers as one: the worst of them, where everything holds.
+    pub fn all<'a>(each: impl Iterator<Item = &'a Self>) -> Option<Self> {
+        each.cloned().reduce(|one, other| {
+            let (worst, mild) =
+                if other.verdict > one.verdict { (other, one) } else { (one, other) };
+            let &Self { outcome, certainty, .. } =
+                std::cmp::max_by_key(&worst, &mild, |one| one.rank());
+            let mut what = worst.what;
+            what.extend(
+                mild.what.into_iter().filter(|more| !what.contains(more)).collect::<Vec<_>>(),
+            );
+            Self { what, outcome, certainty, ..worst }
+        })
+    }
+
+    /// How badly the drain ends: doubt makes finishing worse, and any other outcome better.
+    fn rank(&self) -> (Option<DrainOutcome>, bool) {
+        let finishes = self.outcome == Some(DrainOutcome::Finishes);
+        (self.outcome, finishes == (self.certainty == Certainty::Possible))
+    }
+
+    /// What has to hold, in words.
+    pub fn conditions(&self) -> String {
+        match self.what.as_slice() {
+            [one] => one.clone(),
+            [one, two] => format!("{one}, and {two}"),
+            [one, two, ..] => format!("{one}, {two}, and {} more (-o wide)", self.what.len() - 2),
+            [] => String::new(),
+        }
+    }
+}

@@ -1,0 +1,537 @@
+//! In which order to drain nodes, and which of them together.
+//!
+//! ```text
+//! half-done nodes, control plane, fewest leaders, fewest pods, name ─► the next node that drains now
+//!   with others that take nothing more from the cluster together than alone ─► a step
+//!   the cluster after its uncordon ─► the next step
+//! what drains in no order is blocked
+//! ```
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+
+use typed_arena::Arena;
+
+use crate::checks::assessed::{header, sort};
+use crate::checks::object;
+use crate::cluster::objects::{Lease, Pod};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, NotAssessed, Severity, Verdict};
+use crate::document::outcome::DrainOutcome;
+use crate::document::preflight::{DrainPreflight, EvictionRow, Header, WorkloadLoss};
+use crate::document::provided::Provided;
+use crate::gpustack::install::{self, Found};
+use crate::kubernetes::drain::{self, Filtered};
+use crate::kubernetes::leases::{self, HolderForm};
+use crate::kubernetes::{control_plane, workloads};
+use crate::render::drain_plan::{
+    Apart, AtMost, Back, Baseline, BlockedNode, DrainPlan, Moves, PlanStep,
+};
+use crate::simulation::before::Before;
+use crate::simulation::successor::{self, Changes};
+
+use crate::checks::drain::ending::CAUSES;
+use crate::checks::drain::in_turn;
+use crate::checks::drain::preflight::{self, Request, Wanted};
+
+/// Up to so many nodes every other turn is tried for each.
+const FEW: usize = 50;
+
+/// Plans the drains, with at most so many nodes out at a time.
+pub fn assess(snapshot: &Snapshot, request: &Request, most: usize) -> DrainPlan {
+    let clusters = Arena::new();
+    let now = Before::new(snapshot);
+    let mut planner = Planner {
+        request: Request { nodes: Vec::new(), ..request.clone() },
+        found: found(snapshot, request),
+        // With two members or one each loss ends etcd, and no order helps.
+        may_spare_a_member: now
+            .control_plane
+            .as_ref()
+            .as_ref()
+            .is_ok_and(|plane| plane.voters.len() > 2),
+        now,
+        apart: BTreeSet::new(),
+    };
+    let mut left = ordered(snapshot, request);
+    let members: Vec<String> =
+        left.iter().filter(|node| control_plane::may_belong(snapshot, node)).cloned().collect();
+    if members.len() > 1 {
+        planner.apart.insert(Apart {
+            nodes: members,
+            why: "they run the control plane (API server and etcd)".to_owned(),
+        });
+    }
+    let mut steps: Vec<PlanStep> = Vec::new();
+    let mut findings: Vec<Finding> = Vec::new();
+    let mut not_assessed: BTreeSet<NotAssessed> = BTreeSet::new();
+    let mut open: Vec<Provided> = Vec::new();
+    let mut blocked: Vec<(String, DrainPreflight)> = Vec::new();
+    loop {
+        // What did not drain before may drain now.
+        let mut tried: Vec<(String, DrainPreflight)> = Vec::new();
+        let before = steps.len();
+        while !left.is_empty() {
+            let node = left.remove(0);
+            let (alone, after) = planner.drain(std::slice::from_ref(&node));
+            if !drains(&alone) {
+                tried.push((node, alone));
+                continue;
+            }
+            let (nodes, together, after) = planner.with_others(node, alone, after, &mut left, most);
+            for finding in
+                together.findings.iter().filter(|finding| finding.severity > Severity::Info)
+            {
+                if !findings
+                    .iter()
+                    .any(|known| known.code == finding.code && known.object == finding.object)
+                {
+                    findings.push(finding.clone());
+                }
+            }
+            not_assessed.extend(together.not_assessed.iter().cloned());
+            open.extend(together.header.provided.clone());
+            steps.push(planner.step(steps.len() + 1, nodes, &together));
+            if let Some(changes) = after {
+                planner.now = changes.make(planner.now, &clusters);
+            }
+        }
+        if tried.is_empty() || steps.len() == before {
+            blocked.extend(tried);
+            break;
+        }
+        left = tried.into_iter().map(|(node, _)| node).collect();
+    }
+    planner.now = Before::new(snapshot);
+    planner.pair(&steps);
+    for (_, document) in &blocked {
+        findings.extend(
+            document.findings.iter().filter(|finding| finding.severity > Severity::Info).cloned(),
+        );
+        not_assessed.extend(document.not_assessed.iter().cloned());
+        open.extend(document.header.provided.clone());
+    }
+    sort(&mut findings);
+    findings.dedup_by(|a, b| a.code == b.code && a.object == b.object);
+    let turns: Vec<&[String]> = steps.iter().map(|step| step.nodes.as_slice()).collect();
+    let worst = steps
+        .iter()
+        .map(|step| step.verdict)
+        .chain(blocked.iter().map(|(_, document)| document.verdict));
+    let verdict = worst.max().unwrap_or(Verdict::Safe);
+    let provided = Provided::all(open.iter()).filter(|_| verdict == Verdict::Unknown);
+    DrainPlan {
+        header: Header { provided, ..header("DrainPlan", snapshot, planner.found.one()) },
+        verdict,
+        flags: request.flag_words.clone(),
+        kubectl: request.kubectl.words(),
+        leader_moves: AtMost { at_most: leader_moves(&elections(snapshot), &turns) },
+        pod_moves: pod_moves(snapshot, request, &turns),
+        baseline: baseline(snapshot, &request.nodes),
+        never_together: planner.apart.into_iter().collect(),
+        blocked: blocked
+            .into_iter()
+            .map(|(node, document)| blocked_node(node, &document))
+            .collect(),
+        steps,
+        findings,
+        not_assessed: not_assessed.into_iter().collect(),
+        other_drainers: Vec::new(),
+    }
+}
+
+/// Up to so many nodes each two are tried together, whether the plan has them in one step or not.
+const PAIRS: usize = 10;
+
+struct Planner<'a> {
+    /// What is asked of each drain, but for its nodes.
+    request: Request,
+    found: Found<'a>,
+    /// The cluster as the steps before leave it.
+    now: Before<'a>,
+    /// Whether etcd outlasts the loss of a member.
+    may_spare_a_member: bool,
+    apart: BTreeSet<Apart>,
+}
+
+impl Planner<'_> {
+    /// The drain of nodes as one command, and the way to the cluster after their uncordon, if that
+    /// comes.
+    fn drain(&self, nodes: &[String]) -> (DrainPreflight, Option<Changes>) {
+        let (document, after) = self.judge(nodes, 1);
+        (document, after.into_iter().next())
+    }
+
+    /// The drain of nodes as one command, if no other follows.
+    fn preflight(&self, nodes: &[String]) -> DrainPreflight {
+        self.judge(nodes, 0).0
+    }
+
+    fn judge(&self, nodes: &[String], futures: usize) -> (DrainPreflight, Vec<Changes>) {
+        let request = Request { nodes: nodes.to_vec(), ..self.request.clone() };
+        let wanted = Wanted { futures, brief: true, quick: false };
+        let (mut document, after) = preflight::judge(&self.now, &self.found, &request, wanted);
+        drop_commands_on_moved(&mut document, self.now.snapshot());
+        // The work between a drain and its uncordon mostly is a reboot.
+        let lost =
+            document.reboot.findings.iter().find(|finding| finding.code == Code::EtcdQuorumLost);
+        if let Some(lost) = lost.cloned()
+            && self.may_spare_a_member
+        {
+            document.findings.insert(0, lost);
+            document.verdict = Verdict::of(&document.findings);
+        }
+        // It also ends the models that GPUStack serves there.
+        let models = document.reboot.findings.iter().filter(|finding| {
+            finding.code == Code::SingleReplica && finding.severity > Severity::Info
+        });
+        let models: Vec<Finding> = models.cloned().collect();
+        if !models.is_empty() {
+            document.findings.extend(models);
+            document.verdict = Verdict::of(&document.findings);
+        }
+        (document, after)
+    }
+
+    fn step(&self, number: usize, nodes: Vec<String>, document: &DrainPreflight) -> PlanStep {
+        let kubectl = &self.request.kubectl;
+        let back =
+            document.losses.iter().filter(|loss| loss.after.least < loss.after_uncordon.most);
+        let wait_for = back.map(|loss| Back {
+            object: object(&loss.kind, &loss.namespace, &loss.name),
+            ready: loss.after_uncordon.most,
+        });
+        let uncordon =
+            kubectl.line(std::iter::once("uncordon").chain(nodes.iter().map(String::as_str)));
+        let ends_api = [Code::EtcdQuorumLost, Code::LastControlPlaneNode];
+        let mut reboot = document.reboot.findings.iter();
+        let ended = |row: &EvictionRow| row.pod_in(self.now.snapshot()).is_some_and(Pod::finished);
+        PlanStep {
+            number,
+            verdict: document.verdict,
+            evictions: document.leaving().count(),
+            moves: document.leaving().filter(|row| !ended(row)).count(),
+            pending_pods: document.after.pending_pods,
+            leaders: document.leaders.iter().map(|leader| leader.lease.clone()).collect(),
+            wait_for: wait_for.collect(),
+            models: document.models.iter().map(|row| row.model.clone()).collect(),
+            model_loads: document.models.iter().map(|row| row.loads).sum(),
+            api_away: reboot.any(|finding| ends_api.contains(&finding.code)),
+            asks_members: self.may_spare_a_member
+                && nodes.iter().any(|node| control_plane::may_belong(self.now.snapshot(), node)),
+            commands: vec![document.drain_command.clone(), uncordon],
+            waits: in_turn::waits(
+                kubectl,
+                &nodes,
+                document.evictions.iter(),
+                &document.losses,
+                &self.now,
+            ),
+            nodes,
+        }
+    }
+
+    /// Finds the nodes that must not be drained together, on the cluster as it is.
+    fn pair(&mut self, steps: &[PlanStep]) {
+        let nodes: Vec<&String> = steps.iter().flat_map(|step| &step.nodes).collect();
+        if nodes.len() > PAIRS {
+            return;
+        }
+        let alone: Vec<DrainPreflight> =
+            nodes.iter().map(|node| self.preflight(std::slice::from_ref(*node))).collect();
+        for (second, node) in nodes.iter().enumerate() {
+            for first in 0..second {
+                let pair = vec![nodes[first].clone(), (*node).clone()];
+                let known = self
+                    .apart
+                    .iter()
+                    .any(|apart| pair.iter().all(|node| apart.nodes.contains(node)));
+                let one_step =
+                    steps.iter().any(|step| pair.iter().all(|node| step.nodes.contains(node)));
+                if known || one_step || !drains(&alone[first]) || !drains(&alone[second]) {
+                    continue;
+                }
+                let together = self.preflight(&pair);
+                if let Some(why) = worse(&together, &[&alone[first], &alone[second]]) {
+                    self.apart.insert(Apart { nodes: pair, why });
+                }
+            }
+        }
+    }
+
+    /// The step that begins with a node: with others from `left` that take no more together than
+    /// alone.
+    fn with_others(
+        &mut self,
+        first: String,
+        mut document: DrainPreflight,
+        mut after: Option<Changes>,
+        left: &mut Vec<String>,
+        most: usize,
+    ) -> (Vec<String>, DrainPreflight, Option<Changes>) {
+        let mut step = vec![first];
+        let mut place = 0;
+        while step.len() < most && place < left.len() {
+            let node = left[place].clone();
+            place += 1;
+            let member = |node: &String| control_plane::may_belong(self.now.snapshot(), node);
+            if member(&node) && step.iter().any(member) {
+                continue;
+            }
+            let alone = self.preflight(std::slice::from_ref(&node));
+            if !drains(&alone) {
+                continue;
+            }
+            let nodes = [step.as_slice(), std::slice::from_ref(&node)].concat();
+            let (together, next) = self.drain(&nodes);
+            if let Some(why) = worse(&together, &[&document, &alone]) {
+                self.apart.insert(Apart { nodes, why });
+                continue;
+            }
+            place -= 1;
+            left.remove(place);
+            (step, document, after) = (nodes, together, next);
+        }
+        (step, document, after)
+    }
+}
+
+fn found<'a>(snapshot: &'a Snapshot, request: &Request) -> Found<'a> {
+    install::find(snapshot, request.release.as_deref(), request.namespace.as_deref())
+}
+
+/// Whether a drain comes to its end on some path, and the API servers outlast the work.
+fn drains(document: &DrainPreflight) -> bool {
+    if document.findings.iter().any(|finding| finding.code == Code::EtcdQuorumLost) {
+        return false;
+    }
+    document.drain.outcome == DrainOutcome::Finishes
+        || document.drain.certainty == Certainty::Possible && document.verdict != Verdict::Unsafe
+}
+
+/// What a drain of several nodes does that none of them does alone.
+fn worse(together: &DrainPreflight, alone: &[&DrainPreflight]) -> Option<String> {
+    let known = |finding: &Finding| alone.iter().any(|document| tells(document, finding));
+    let mut findings = together.findings.iter();
+    if let Some(more) =
+        findings.find(|finding| finding.severity > Severity::Info && !known(finding))
+    {
+        return Some(more.message.clone());
+    }
+    // That may last for seconds, or until a model is loaded.
+    let emptied = |loss: &&WorkloadLoss| {
+        loss.lowest == 0 && !alone.iter().any(|document| empties(document, loss))
+    };
+    let loss = together.losses.iter().find(emptied)?;
+    Some(format!("{} may have no Ready pod until a replacement is Ready", loss.name))
+}
+
+/// Whether a drain has a finding too, at least as bad.
+fn tells(document: &DrainPreflight, finding: &Finding) -> bool {
+    document.findings.iter().any(|other| {
+        (other.code, &other.object) == (finding.code, &finding.object)
+            && other.severity >= finding.severity
+    })
+}
+
+/// Whether a drain leaves the workload of a loss without a Ready pod for a while.
+fn empties(document: &DrainPreflight, loss: &WorkloadLoss) -> bool {
+    document.losses.iter().any(|other| {
+        (&other.kind, &other.namespace, &other.name) == (&loss.kind, &loss.namespace, &loss.name)
+            && other.lowest == 0
+    })
+}
+
+/// The order in which nodes are tried.
+fn ordered(snapshot: &Snapshot, request: &Request) -> Vec<String> {
+    let mut leading: BTreeMap<&str, usize> = BTreeMap::new();
+    for (_, holder) in leaders(snapshot) {
+        *leading.entry(holder.node().unwrap_or_default()).or_default() += 1;
+    }
+    let mut nodes = request.nodes.clone();
+    nodes.sort_by_cached_key(|name| {
+        let pods = removed(snapshot, request, name);
+        let led = leading.get(name.as_str()).copied().unwrap_or(0);
+        (rank(snapshot, name), led, pods, name.clone())
+    });
+    match nodes.len() <= FEW {
+        true => fewest_moves(snapshot, request, nodes),
+        false => nodes,
+    }
+}
+
+/// Gives nodes another turn, after others of their rank or before them, as long as that saves moves
+/// of leaders, then of pods.
+fn fewest_moves(snapshot: &Snapshot, request: &Request, mut order: Vec<String>) -> Vec<String> {
+    let elections = elections(snapshot);
+    let pods: HashMap<String, usize> =
+        order.iter().map(|node| (node.clone(), removed(snapshot, request, node))).collect();
+    let ranks: HashMap<String, (bool, bool)> =
+        order.iter().map(|node| (node.clone(), rank(snapshot, node))).collect();
+    let moves = |order: &[String]| moves_of(order, &elections, &pods);
+    let mut least = moves(&order);
+    loop {
+        let before = least;
+        for from in 0..order.len() {
+            for to in 0..order.len() {
+                let mut other = order.clone();
+                let node = other.remove(from);
+                other.insert(to, node);
+                if ranks[&order[from]] == ranks[&order[to]] && moves(&other) < least {
+                    least = moves(&other);
+                    order = other;
+                }
+            }
+        }
+        if least == before {
+            return order;
+        }
+    }
+}
+
+/// How often leaders move, then pods at most, where nodes are drained one by one in an order.
+fn moves_of(
+    order: &[String],
+    elections: &[Election],
+    pods: &HashMap<String, usize>,
+) -> (usize, usize) {
+    let steps: Vec<&[String]> = order.iter().map(std::slice::from_ref).collect();
+    let later = order.iter().rev().enumerate();
+    (leader_moves(elections, &steps), later.map(|(later, node)| pods[node] * (later + 1)).sum())
+}
+
+/// What comes first whoever leads: half-done nodes, then the control plane.
+fn rank(snapshot: &Snapshot, node: &str) -> (bool, bool) {
+    let cordoned = snapshot.nodes.find("", node).is_some_and(|node| node.spec.unschedulable);
+    (!cordoned, !control_plane::may_belong(snapshot, node))
+}
+
+/// How many pods a drain of the node removes.
+fn removed(snapshot: &Snapshot, request: &Request, node: &str) -> usize {
+    let goes = |pod: &&Pod| {
+        drain::filter(snapshot, pod, &request.flags, snapshot.observed_at) == Filtered::Remove
+    };
+    snapshot.pods.seen_on(node).filter(|pod| !pod.finished()).filter(goes).count()
+}
+
+/// Leases that a pod holds, with that pod.
+fn leaders(snapshot: &Snapshot) -> Vec<(&str, &Pod)> {
+    let leases =
+        snapshot.leases.seen().iter().filter(|lease| lease.metadata.namespace != "kube-node-lease");
+    leases
+        .filter_map(|lease| {
+            let same = |pod: &Pod| may_hold(lease, pod);
+            let holder = leases::holder(snapshot, lease, HolderForm::Unknown, &same);
+            Some((lease.metadata.name.as_str(), holder.pod()?))
+        })
+        .collect()
+}
+
+/// Static pods are left out, as no drain moves them.
+fn may_hold(lease: &Lease, pod: &Pod) -> bool {
+    pod.metadata.namespace == lease.metadata.namespace
+        && pod.metadata.controller().is_some_and(|owner| owner.kind != "Node")
+}
+
+/// The node of a leader, and the nodes with pods that could lead instead, its own among them.
+type Election = (String, BTreeSet<String>);
+
+fn elections(snapshot: &Snapshot) -> Vec<Election> {
+    leaders(snapshot).into_iter().filter_map(|(_, holder)| election(snapshot, holder)).collect()
+}
+
+fn election(snapshot: &Snapshot, holder: &Pod) -> Option<Election> {
+    let key = workloads::key(snapshot, holder);
+    let namespace = snapshot.pods.seen_in(&holder.metadata.namespace).iter();
+    let candidates = namespace.filter(|pod| pod.ready() && workloads::key(snapshot, pod) == key);
+    let nodes = candidates.filter_map(|pod| pod.node()).map(str::to_owned);
+    Some((holder.node()?.to_owned(), nodes.collect()))
+}
+
+/// Each leader moves once, and again whenever it has moved to a node whose turn is still to come.
+fn leader_moves(elections: &[Election], steps: &[&[String]]) -> usize {
+    let steps = steps.iter().enumerate();
+    let turns: HashMap<&String, usize> =
+        steps.flat_map(|(turn, nodes)| nodes.iter().map(move |node| (node, turn))).collect();
+    elections.iter().filter_map(|election| moves_of_leader(election, &turns)).sum()
+}
+
+fn moves_of_leader(
+    (leader, candidates): &Election,
+    turns: &HashMap<&String, usize>,
+) -> Option<usize> {
+    let first = turns.get(leader)?;
+    let later = candidates.iter().filter_map(|node| turns.get(node)).filter(|turn| *turn >= first);
+    Some(later.collect::<BTreeSet<_>>().len())
+}
+
+/// Each pod moves once, and at worst to a node of each later step.
+fn pod_moves(snapshot: &Snapshot, request: &Request, steps: &[&[String]]) -> Moves {
+    let mut moves = Moves::default();
+    for (index, step) in steps.iter().enumerate() {
+        let pods: usize = step.iter().map(|node| removed(snapshot, request, node)).sum();
+        moves.at_least += pods;
+        moves.at_most += pods * (steps.len() - index);
+    }
+    moves
+}
+
+fn baseline(snapshot: &Snapshot, nodes: &[String]) -> Vec<Baseline> {
+    let found = nodes.iter().filter_map(|name| snapshot.nodes.find("", name));
+    found
+        .map(|node| Baseline {
+            node: node.metadata.name.clone(),
+            boot_id: node.status.node_info.boot_id.clone(),
+            kubelet_version: node.status.node_info.kubelet_version.to_string(),
+            cordoned: node.spec.unschedulable,
+            silent: !node.answers() && !node.status.conditions.is_empty(),
+            uid: node.metadata.uid.clone(),
+        })
+        .collect()
+}
+
+/// Drops commands about pods that moved in an earlier step: these have no name yet.
+fn drop_commands_on_moved(document: &mut DrainPreflight, now: &Snapshot) {
+    for finding in &mut document.findings {
+        let (namespace, remedy) = (&finding.object.namespace, &mut finding.remedy);
+        let Some(command) = &remedy.command else { continue };
+        let pods = match namespace {
+            Some(namespace) => now.pods.seen_in(namespace),
+            None => now.pods.seen(),
+        };
+        let mut moved = pods.iter().filter(|pod| successor::stands_for(pod).is_some());
+        if moved.any(|pod| command.contains(&pod.metadata.name)) {
+            remedy.command = None;
+            remedy.text = remedy.alone().to_owned();
+        }
+    }
+}
+
+fn blocked_node(node: String, document: &DrainPreflight) -> BlockedNode {
+    let ends = |finding: &&Finding| {
+        finding.severity == Severity::Unsafe && finding.code != Code::NotAssessed
+    };
+    let mut findings = document.findings.iter();
+    let told = findings.clone().find(|finding| finding.message == document.drain.why);
+    let cause = told.or_else(|| findings.find(ends)).or(document.worst());
+    // A drain that finishes is blocked by what it leaves behind.
+    let why = match (document.drain.outcome, cause) {
+        (DrainOutcome::Finishes, Some(cause)) => cause.message.clone(),
+        _ => document.drain.why.clone(),
+    };
+    let stops =
+        document.findings.iter().filter(|finding| ends(finding) && CAUSES.contains(&finding.code));
+    let others = stops.filter(|finding| cause.is_none_or(|cause| cause.object != finding.object));
+    BlockedNode {
+        node,
+        others: others.map(|finding| (finding.object.clone(), finding.message.clone())).collect(),
+        code: cause.map(|finding| finding.code),
+        object: cause.map(|finding| finding.object.clone()),
+        why,
+        remedy: cause.map(|finding| finding.remedy.clone()).unwrap_or_default(),
+        ways: Vec::new(),
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,210 @@
+//! The order held against every other one that its first rules allow.
+
+use fastrand::Rng;
+
+use crate::document::drained_by::DrainedBy;
+use crate::document::kubectl::Kubectl;
+use crate::kubernetes::drain::DrainFlags;
+use crate::kubernetes::testing::snapshot;
+
+use super::*;
+
+/// A cluster by chance: workloads that elect a leader, and others.
+fn cluster(chance: &mut Rng) -> (Snapshot, Vec<String>) {
+    let nodes: Vec<String> = (0..chance.usize(2..=6)).map(|index| format!("n{index}")).collect();
+    let members = [0, 0, 1, 3][chance.usize(..4)];
+    let mut objects: Vec<String> = Vec::new();
+    for (index, node) in nodes.iter().enumerate() {
+        let label = if index < members { "node-role.kubernetes.io/control-plane: ''" } else { "" };
+        let cordoned = chance.usize(..8) == 0;
+        objects.push(format!(
+            "{{apiVersion: v1, kind: Node, metadata: {{name: {node}, labels: {{{label}}}}}, spec: \
+                {{unschedulable: {cordoned}}}, status: {{conditions: [{{type: Ready, status: \
+                'True'}}]}}}}"
+        ));
+    }
+    for workload in 0..chance.usize(1..8) {
+        let replicas = chance.usize(1..=3).min(nodes.len());
+        let mut places = nodes.clone();
+        chance.shuffle(&mut places);
+        objects.push(format!(
+            "{{apiVersion: apps/v1, kind: ReplicaSet, metadata: {{name: w{workload}, namespace: \
+                d}}, spec: {{replicas: {replicas}}}}}"
+        ));
+        for (replica, node) in places.iter().take(replicas).enumerate() {
+            objects.push(format!(
+                "{{apiVersion: v1, kind: Pod, metadata: {{name: w{workload}-{replica}, namespace: \
+                    d, ownerReferences: [{{apiVersion: apps/v1, kind: ReplicaSet, name: \
+                    w{workload}, controller: true}}]}}, spec: {{nodeName: {node}}}, status: \
+                    {{phase: Running, conditions: [{{type: Ready, status: 'True'}}]}}}}"
+            ));
+        }
+        if chance.bool() {
+            objects.push(format!(
+                "{{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: \
+                {{name: w{workload}, namespace: d}}, spec: {{holderIdentity: w{workload}-0_x}}}}"
+            ));
+        }
+    }
+    (snapshot(&objects.join("\n---\n")), nodes)
+}
+
+fn request(nodes: &[String]) -> Request {
+    Request {
+        nodes: nodes.to_vec(),
+        flags: DrainFlags::default(),
+        flag_words: Vec::new(),
+        one_by_one: false,
+        later: Vec::new(),
+        by: DrainedBy::KUBECTL,
+        accept: Vec::new(),
+        kubectl: Kubectl::new(Vec::new()),
+        release: None,
+        namespace: None,
+    }
+}
+
+/// Every order of the nodes.
+fn orders(nodes: &[String]) -> Vec<Vec<String>> {
+    match nodes {
+        [] => vec![Vec::new()],
+        _ => (0..nodes.len())
+            .flat_map(|first| {
+                let mut rest = nodes.to_vec();
+                let first = rest.remove(first);
+                orders(&rest).into_iter().map(move |order| [vec![first.clone()], order].concat())
+            })
+            .collect(),
+    }
+}
+
+#[test]
+fn few_orders_move_less() {
+    let mut chance = Rng::with_seed(1);
+    let clusters = 200;
+    let mut best = 0;
+    for _ in 0..clusters {
+        let (read, nodes) = cluster(&mut chance);
+        let request = request(&nodes);
+        let elections = elections(&read);
+        let pods: BTreeMap<&String, usize> =
+            nodes.iter().map(|node| (node, removed(&read, &request, node))).collect();
+        let moves = |order: &[String]| {
+            let steps: Vec<&[String]> = order.iter().map(std::slice::from_ref).collect();
+            let pods: usize =
+                order.iter().rev().enumerate().map(|(later, node)| pods[node] * (later + 1)).sum();
+            (leader_moves(&elections, &steps), pods)
+        };
+        let class = |node: &String| rank(&read, node);
+        let allowed = |order: &&Vec<String>| order.is_sorted_by_key(class);
+        let least = orders(&nodes).iter().filter(allowed).map(|order| moves(order)).min();
+        best += usize::from(Some(moves(&ordered(&read, &request))) == least);
+    }
+    assert!(best * 100 >= clusters * 95, "{best} of {clusters}");
+}
+
+/// A cluster by chance: pods that ask for room, some of them Pending, not Ready or with
+/// anti-affinity, under budgets and behind Services.
+fn crowded(chance: &mut Rng) -> (Snapshot, Vec<String>) {
+    let nodes: Vec<String> = (0..4).map(|index| format!("n{index}")).collect();
+    let ready = "conditions: [{type: Ready, status: 'True'}]";
+    let mut objects: Vec<String> = Vec::new();
+    for node in &nodes {
+        let cordoned = chance.usize(..10) == 0;
+        objects.push(format!(
+            "{{apiVersion: v1, kind: Node, metadata: {{name: {node}, labels: \
+                {{kubernetes.io/hostname: {node}}}}}, spec: {{unschedulable: {cordoned}}}, \
+                status: {{{ready}, allocatable: {{cpu: 6, pods: 9}}}}}}"
+        ));
+    }
+    for index in 0..chance.usize(2..7) {
+        let (name, namespace) = (format!("w{index}"), ["a", "b"][chance.usize(..2)]);
+        let kind = ["ReplicaSet", "StatefulSet"][chance.usize(..2)];
+        let replicas = chance.usize(1..4);
+        let has_anti_affinity = match chance.usize(..3) {
+            0 => format!(
+                "affinity: {{podAntiAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: \
+                    [{{topologyKey: kubernetes.io/hostname, labelSelector: {{matchLabels: {{app: \
+                    {name}}}}}}}]}}}}, "
+            ),
+            _ => String::new(),
+        };
+        let spec = format!(
+            "{has_anti_affinity}containers: [{{name: c, ports: [{{name: http, containerPort: 80}}], \
+                resources: {{requests: {{cpu: {}}}}}}}]",
+            chance.usize(..4)
+        );
+        let selector = format!("selector: {{matchLabels: {{app: {name}}}}}");
+        objects.push(format!(
+            "{{apiVersion: apps/v1, kind: {kind}, metadata: {{name: {name}, namespace: \
+                {namespace}}}, spec: {{replicas: {replicas}, {selector}, template: {{metadata: \
+                {{labels: {{app: {name}}}}}, spec: {{{spec}}}}}}}}}"
+        ));
+        for replica in 0..replicas {
+            let (node, status) = match chance.usize(..8) {
+                0 => (String::new(), "phase: Pending".to_owned()),
+                1 => (
+                    format!("nodeName: {}, ", nodes[chance.usize(..4)]),
+                    "phase: Running".to_owned(),
+                ),
+                _ => (
+                    format!("nodeName: {}, ", nodes[chance.usize(..4)]),
+                    format!("phase: Running, {ready}"),
+                ),
+            };
+            objects.push(format!(
+                "{{apiVersion: v1, kind: Pod, metadata: {{name: {name}-{replica}, namespace: \
+                    {namespace}, labels: {{app: {name}}}, ownerReferences: [{{apiVersion: \
+                    apps/v1, kind: {kind}, name: {name}, controller: true}}]}}, spec: \
+                    {{{node}{spec}}}, status: {{{status}}}}}"
+            ));
+        }
+        if chance.bool() {
+            objects.push(format!(
+                "{{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {{name: {name}, \
+                    namespace: {namespace}}}, spec: {{maxUnavailable: 1, {selector}}}, status: \
+                    {{disruptionsAllowed: 1, currentHealthy: {replicas}}}}}"
+            ));
+        }
+        if chance.bool() {
+            objects.push(format!(
+                "{{apiVersion: v1, kind: Service, metadata: {{name: {name}, namespace: \
+                    {namespace}}}, spec: {{selector: {{app: {name}}}, ports: [{{port: 80, \
+                    targetPort: http}}]}}}}"
+            ));
+        }
+    }
+    (snapshot(&objects.join("\n---\n")), nodes)
+}
+
+#[test]
+fn a_cluster_that_follows_another_answers_as_if_read_anew() {
+    let mut chance = Rng::with_seed(1);
+    let mut followed = 0;
+    for _ in 0..60 {
+        let (read, nodes) = crowded(&mut chance);
+        let clusters = Arena::new();
+        let mut now = Before::new(&read);
+        for node in &nodes {
+            let request = request(std::slice::from_ref(node));
+            let judge = |before: &Before<'_>| {
+                preflight::judge(
+                    before,
+                    &Found::None,
+                    &request,
+                    Wanted { futures: 1, ..Wanted::default() },
+                )
+            };
+            let (document, after) = judge(&now);
+            let (anew, _) = judge(&Before::new(now.snapshot()));
+            assert_eq!(
+                serde_json::to_value(document).unwrap(),
+                serde_json::to_value(anew).unwrap()
+            );
+            let Some(changes) = after.into_iter().next() else { break };
+            now = changes.make(now, &clusters);
+            followed += 1;
+        }
+    }
+    assert!(followed > 60, "{followed}");
+}

@@ -1,0 +1,278 @@
+//! A run of another drainer over nodes: what it does to each, and in which state it leaves them.
+//!
+//! ```text
+//! nodes ─► turn: new node ─► drain by `checks::drain` ─► finishes ─► the old one is gone or back ─► next
+//!                                                     └► does not ─► what `Drainer::end` says
+//! ```
+//! What its order is cannot be told, so that a node which stops it may be the first or the last one.
+
+mod cluster;
+mod kured;
+mod summary;
+mod way_out;
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use typed_arena::Arena;
+
+use crate::catalog::drainers::{self, Drainer, End, NewNode, OldNode, Pods};
+use crate::checks::assessed::{header, sort};
+use crate::checks::drain::preflight::{self, Request, Wanted};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::downtime::Downtime;
+use crate::document::finding::{Certainty, Verdict};
+use crate::document::outcome::DrainOutcome;
+use crate::document::preflight::{Action, DrainPreflight, EvictionRow, Span};
+use crate::gpustack::install::Found;
+use crate::remediation;
+use crate::render::each::{DrainPreflights, NodePreflight, of_node};
+use crate::render::run::{DrainerInfo, DrainerRun};
+use crate::simulation::before::Before;
+use crate::simulation::successor::Changes;
+
+/// Which run is asked about.
+#[derive(Clone, Copy, Debug)]
+pub struct Asked<'a> {
+    pub drainer: &'a Drainer,
+    /// The nodes, and how the user reaches the cluster; its flags are not heeded.
+    pub request: &'a Request,
+    /// How many nodes at a time, where the user says so.
+    pub at_once: Option<usize>,
+    /// Whether only the answer is wanted, without ways out.
+    pub brief: bool,
+}
+
+/// Plays the run.
+pub fn assess(snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> DrainerRun {
+    let drainer = &drainers::as_set(asked.drainer, snapshot, &asked.request.nodes);
+    let asked = &Asked { drainer, ..*asked };
+    let refusing = summary::refusing(snapshot, asked);
+    let mut turns = Vec::new();
+    let arena = Arena::new();
+    let mut run = Run::new(snapshot, found, asked, &arena);
+    if refusing.is_empty() {
+        let by_default = asked.request.nodes.len() * drainer.percent_at_once / 100;
+        let at_once =
+            asked.at_once.or(kured::concurrency(asked, snapshot)).unwrap_or(by_default.max(1));
+        turns = asked.request.nodes.chunks(at_once).map(|nodes| run.turn(nodes)).collect();
+    }
+    let first = turns.iter().position(|turn| turn.end == Some(Certainty::Certain));
+    // Whether it stops there even if it begins there.
+    let stops_first = first.is_some_and(|first| {
+        let arena = Arena::new();
+        first == 0
+            || Run::new(snapshot, found, asked, &arena).turn(&turns[first].nodes).end.is_some()
+    });
+    let brings = matches!(asked.drainer.new_node, NewNode::First | NewNode::AllFirst);
+    let extra_nodes = match brings && !turns.is_empty() {
+        true if asked.drainer.cordons_all => first_new_nodes(snapshot, asked).len(),
+        true => turns[0].nodes.len(),
+        false => 0,
+    };
+    let end = summary::End { snapshot, found, now: &run.now, stops_first, extra_nodes };
+    let mut document = summary::document(asked, turns, refusing, &end);
+    if !asked.brief {
+        way_out::add(&mut document, snapshot, found, asked);
+    }
+    document
+}
+
+/// What the run does to each node alone.
+pub fn each(snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> DrainPreflights {
+    let (mut rows, mut findings, mut not_assessed) = (Vec::new(), Vec::new(), BTreeSet::new());
+    for node in &asked.request.nodes {
+        let request = Request { nodes: vec![node.clone()], ..asked.request.clone() };
+        let run = assess(snapshot, found, &Asked { request: &request, brief: true, ..*asked });
+        let evicted = run.steps.iter().map(|step| step.evictions).sum();
+        let pending = run.steps.first().map_or_else(Span::default, |step| step.pending_pods);
+        rows.push(NodePreflight {
+            provided: run.header.provided.clone(),
+            ..NodePreflight::new(node, &run.findings, &run.drain, evicted, &run.losses, pending)
+        });
+        findings.extend(of_node(node, run.findings));
+        not_assessed.extend(run.not_assessed);
+    }
+    rows.sort_by_key(|row| Reverse((row.verdict, row.outcome, row.certainty, row.evicted)));
+    sort(&mut findings);
+    DrainPreflights {
+        header: header("DrainPreflights", snapshot, found.one()),
+        flags: Vec::new(),
+        verdict: rows.iter().map(|row| row.verdict).max().unwrap_or(Verdict::Safe),
+        nodes: rows,
+        findings,
+        not_assessed: not_assessed.into_iter().collect(),
+        by: Some(DrainerInfo::of(asked.drainer)),
+        other_drainers: Vec::new(),
+    }
+}
+
+/// The old nodes like which new ones are made before the first one is drained.
+fn first_new_nodes(snapshot: &Snapshot, asked: &Asked<'_>) -> Vec<String> {
+    match asked.drainer.new_node {
+        NewNode::AllFirst => asked.request.nodes.clone(),
+        _ => cluster::one_of_each_zone(snapshot, &asked.request.nodes),
+    }
+}
+
+/// The drain of some nodes at a time.
+#[derive(Debug)]
+struct Turn {
+    nodes: Vec<String>,
+    document: DrainPreflight,
+    /// Whether it does not come to its end, or may not.
+    end: Option<Certainty>,
+    /// The pods that are deleted though they may not go.
+    forced: Vec<EvictionRow>,
+    /// What goes down, and until when.
+    downtime: Vec<Downtime>,
+}
+
+struct Run<'a> {
+    asked: &'a Asked<'a>,
+    request: Request,
+    found: &'a Found<'a>,
+    arena: &'a Arena<Snapshot>,
+    start: &'a Snapshot,
+    now: Snapshot,
+    /// The old nodes like which there are new ones.
+    made: Vec<String>,
+}
+
+impl<'a> Run<'a> {
+    fn new(
+        snapshot: &'a Snapshot,
+        found: &'a Found<'a>,
+        asked: &'a Asked<'a>,
+        arena: &'a Arena<Snapshot>,
+    ) -> Self {
+        let drainer = asked.drainer;
+        let mut flags = drainer.flags();
+        flags.timeout = drainer
+            .patience
+            .filter(|minutes| *minutes > 0)
+            .map(|minutes| Duration::from_secs(60 * minutes));
+        let words = ["--ignore-daemonsets", "--delete-emptydir-data", "--force"];
+        let request = Request {
+            flags,
+            flag_words: words.map(str::to_owned).to_vec(),
+            one_by_one: false,
+            by: asked.drainer.in_findings(),
+            ..asked.request.clone()
+        };
+        let mut run = Self {
+            asked,
+            request,
+            found,
+            arena,
+            start: snapshot,
+            now: snapshot.clone(),
+            made: Vec::new(),
+        };
+        if drainer.cordons_all {
+            let nodes = &asked.request.nodes;
+            run.add_nodes_like(&first_new_nodes(snapshot, asked));
+            cluster::mark_leaving(&mut run.now, nodes);
+        }
+        run
+    }
+
+    fn add_nodes_like(&mut self, names: &[String]) {
+        for node in names.iter().filter_map(|name| self.start.nodes.find("", name)) {
+            cluster::add_node_like(&mut self.now, node, &self.asked.request.nodes);
+            self.made.push(node.metadata.name.clone());
+        }
+    }
+
+    fn turn(&mut self, nodes: &[String]) -> Turn {
+        let drainer = self.asked.drainer;
+        let goes = drainer.old_node == OldNode::Gone;
+        let untouched = self.now.clone();
+        if !drainer.cordons_all {
+            let comes = matches!(drainer.new_node, NewNode::First | NewNode::WhenPending);
+            // One that comes back leaves the new one to the next.
+            if comes && (goes || self.made.is_empty()) {
+                self.add_nodes_like(nodes);
+            }
+            if goes {
+                cluster::mark_leaving(&mut self.now, nodes);
+            }
+        }
+        let before =
+            remediation::at_rest(Before::new(self.arena.alloc(self.now.clone())), self.arena);
+        let (mut document, after) = self.judge(&before, nodes, false);
+        let mut end =
+            (document.drain.outcome != DrainOutcome::Finishes).then_some(document.drain.certainty);
+        if drainer.pods == Pods::Movable && document.after.pending_pods.least > 0 {
+            end = Some(Certainty::Certain);
+            document.drain.why = "its pods fit on no other node".to_owned();
+        }
+        let mut turn = Turn {
+            nodes: nodes.to_vec(),
+            downtime: remediation::downtime(&document, before.snapshot(), &self.request),
+            document,
+            end,
+            forced: Vec::new(),
+        };
+        match (end, drainer.end) {
+            // Pods that are killed all go together, even if their PDB would let them go in turn.
+            (_, End::Breaks) if end.is_some() || drainer.pods == Pods::Killed => {
+                let stays = |row: &&EvictionRow| matches!(row.action, Action::Stuck | Action::Fail);
+                turn.forced = turn.document.evictions.iter().filter(stays).cloned().collect();
+                let (document, after) = self.judge(&before, nodes, true);
+                turn.downtime = remediation::downtime(&document, before.snapshot(), &self.request);
+                turn.document = document;
+                turn.end = None;
+                self.go_on(before, after, nodes);
+            }
+            (None | Some(Certainty::Possible), _) => self.go_on(before, after, nodes),
+            (Some(Certainty::Certain), _) => self.now = untouched,
+        }
+        turn
+    }
+
+    fn judge(
+        &self,
+        before: &Before<'a>,
+        nodes: &[String],
+        forced: bool,
+    ) -> (DrainPreflight, Option<Changes>) {
+        let mut request = Request { nodes: nodes.to_vec(), ..self.request.clone() };
+        request.flags.disable_eviction = forced;
+        request.flags.in_parallel = nodes.len() > 1;
+        if forced {
+            // Those that it waited for go, too.
+            request.flags.unlike_kubectl = None;
+        }
+        if forced || self.asked.drainer.pods == Pods::Killed {
+            request.flags.timeout = None;
+        }
+        let wanted = Wanted { futures: 1, brief: true, quick: false };
+        let (document, after) = preflight::judge(before, self.found, &request, wanted);
+        (document, after.into_iter().next())
+    }
+
+    /// The cluster once these nodes are done.
+    fn go_on(&mut self, before: Before<'a>, after: Option<Changes>, nodes: &[String]) {
+        let next = match after {
+            Some(changes) => changes.make(before, self.arena),
+            None => before,
+        };
+        self.now = next.snapshot().clone();
+        if self.asked.drainer.old_node == OldNode::Gone {
+            cluster::remove(&mut self.now, nodes);
+            if self.asked.drainer.new_node == NewNode::Last {
+                self.add_nodes_like(nodes);
+                let before = Before::new(self.arena.alloc(self.now.clone()));
+                self.now = remediation::at_rest(before, self.arena).snapshot().clone();
+            } else if self.asked.drainer.cordons_all {
+                // In the end there is one like each.
+                let missing = self.asked.request.nodes.iter();
+                let missing = missing.filter(|node| !self.made.contains(node));
+                let next: Vec<String> = missing.take(nodes.len()).cloned().collect();
+                self.add_nodes_like(&next);
+            }
+        }
+    }
+}

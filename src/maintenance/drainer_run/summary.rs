@@ -1,0 +1,410 @@
+//! What comes of a run, in one document.
+
+use std::collections::BTreeSet;
+
+use typed_arena::Arena;
+
+use crate::catalog::drainers::{self, Demand, Drainer, OldNode, Pods, Setting};
+use crate::checks::assessed::{header, sort};
+use crate::checks::budgets::demand;
+use crate::checks::{count, finding, object};
+use crate::cluster::objects::{Pod, PodDisruptionBudget};
+use crate::cluster::snapshot::{Assumed, Snapshot};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Helps, NotAssessed, Remedy, Severity, Verdict};
+use crate::document::outcome::DrainOutcome;
+use crate::document::preflight::{DrainResult, EvictionRow, Header, NodeResult, Span};
+use crate::document::provided::Provided;
+use crate::gpustack::install::Found;
+use crate::kubernetes::drain;
+use crate::remediation;
+use crate::render::run::{DrainerInfo, DrainerRun, ForcedPod, RunStep, SettingInfo};
+use crate::simulation::before::Before;
+use crate::simulation::successor::first_name;
+use crate::text::shell::shell_quote;
+
+use crate::maintenance::drainer_run::cluster::{self, LocalClaim};
+use crate::maintenance::drainer_run::{Asked, Turn, kured};
+
+/// Up to so many nodes more are tried where pods stay Pending.
+const MORE: usize = 5;
+
+/// The cluster before and after the run.
+pub(super) struct End<'a> {
+    pub snapshot: &'a Snapshot,
+    pub found: &'a Found<'a>,
+    pub now: &'a Snapshot,
+    /// Whether the run stops at the first node that stops it even if it begins there.
+    pub stops_first: bool,
+    /// How many nodes there are more for a while.
+    pub extra_nodes: usize,
+}
+
+/// The budgets for whose sake it does not begin.
+pub(super) fn refusing<'a>(
+    snapshot: &'a Snapshot,
+    asked: &Asked<'_>,
+) -> Vec<&'a PodDisruptionBudget> {
+    let refuses = |budget: &&PodDisruptionBudget| {
+        let status = &budget.status;
+        status.expected_pods > 0
+            && match asked.drainer.demands {
+                Demand::Nothing => false,
+                Demand::Possible => status.desired_healthy >= status.expected_pods,
+                Demand::Now => status.disruptions_allowed == 0,
+            }
+    };
+    snapshot.budgets.seen().iter().filter(refuses).collect()
+}
+
+/// The document of a run.
+pub(super) fn document(
+    asked: &Asked<'_>,
+    turns: Vec<Turn>,
+    refusing: Vec<&PodDisruptionBudget>,
+    end: &End<'_>,
+) -> DrainerRun {
+    let (drainer, request) = (asked.drainer, asked.request);
+    let mut findings: Vec<Finding> = Vec::new();
+    let mut not_assessed: BTreeSet<NotAssessed> = BTreeSet::new();
+    let mut open: Vec<Provided> = Vec::new();
+    findings.extend(refusing.iter().map(|budget| refusal(drainer, budget)));
+    for turn in &turns {
+        findings.extend(turn.forced.iter().map(ForcedPod::of).map(|pod| forced(drainer, &pod)));
+        let counts = |finding: &&Finding| {
+            finding.severity > Severity::Info && finding.code != Code::EvictionBypassesBudget
+        };
+        findings.extend(
+            turn.document.findings.iter().filter(counts).map(|finding| advised(asked, finding)),
+        );
+        not_assessed.extend(turn.document.not_assessed.iter().cloned());
+        open.extend(turn.document.header.provided.clone());
+    }
+    let lost = match drainer.loses_disks() && refusing.is_empty() {
+        true => cluster::local_claims(end.snapshot, &request.nodes),
+        false => BTreeSet::new(),
+    };
+    findings.extend(lost.iter().map(|claim| lost_data(drainer, claim)));
+    findings.extend(kured::blockers(asked, end.snapshot));
+    for finding in &mut findings {
+        finding.accepted = request.accept.iter().any(|accepted| accepted.covers(finding));
+    }
+    sort(&mut findings);
+    findings.dedup_by(|one, other| {
+        one.code == other.code
+            && (one.object == other.object
+                || one.code == Code::NotAssessed && one.message == other.message)
+    });
+    let verdict = Verdict::of(&findings);
+    let stopped: Vec<&Turn> = turns.iter().filter(|turn| turn.end.is_some()).collect();
+    let drain = result(drainer, &turns, &refusing, &findings);
+    let held = !stopped.is_empty() || !refusing.is_empty();
+    let held = held || turns.iter().any(|turn| !turn.forced.is_empty());
+    let (pending, more_nodes) = match asked.brief {
+        true => (Vec::new(), None),
+        false => pending(asked, end),
+    };
+    let nodes = |turns: &[&Turn]| count(turns.iter().map(|turn| turn.nodes.len()).sum());
+    let done = nodes(&turns.iter().filter(|turn| turn.end.is_none()).collect::<Vec<_>>());
+    let first = request.nodes.first().and_then(|name| end.snapshot.nodes.find("", name));
+    DrainerRun {
+        header: Header {
+            provided: Provided::all(open.iter()).filter(|_| verdict == Verdict::Unknown),
+            ..with_open(drainer, header("DrainerRun", end.snapshot, end.found.one()))
+        },
+        by: DrainerInfo::of(drainer),
+        nodes: request.nodes.clone(),
+        verdict,
+        done: match drainer.end {
+            _ if stopped.is_empty() => Span { least: done, most: done },
+            drainers::End::Skips => Span { least: done, most: done },
+            _ => Span { least: i64::from(!end.stops_first).min(done), most: done },
+        },
+        waits_minutes: waits(drainer, &turns, end.snapshot),
+        forced: turns.iter().flat_map(|turn| &turn.forced).map(ForcedPod::of).collect(),
+        moved_again: moved_again(&turns),
+        daemon_sets: daemon_sets(asked, end.snapshot),
+        lost_data: lost.iter().map(|claim| format!("{}/{}", claim.namespace, claim.name)).collect(),
+        extra_nodes: end.extra_nodes,
+        node_type: first
+            .and_then(|node| node.metadata.labels.text("node.kubernetes.io/instance-type"))
+            .map(str::to_owned),
+        whole_pool: whole_pool(asked, end.snapshot),
+        pending,
+        more_nodes,
+        steps: turns.iter().map(step).collect(),
+        losses: turns.iter().flat_map(|turn| turn.document.losses.clone()).collect(),
+        // A setting that passes budgets would cost more data.
+        settings: match first.filter(|_| held && lost.is_empty()) {
+            Some(_) => {
+                drainer.settings.iter().map(|setting| told(asked, setting, &stopped, end)).collect()
+            }
+            None => Vec::new(),
+        },
+        drain,
+        ways: Vec::new(),
+        no_way_out: Vec::new(),
+        findings,
+        not_assessed: not_assessed.into_iter().collect(),
+    }
+}
+
+/// Adds what is supposed of the drainer, where nothing tells it.
+fn with_open(drainer: &Drainer, mut header: Header) -> Header {
+    let supposed = drainer.open.iter().map(|what| Assumed {
+        what: format!("{}: {what}", drainer.title),
+        why: "neither its documentation nor the cluster tells".to_owned(),
+        given: false,
+    });
+    header.assumed.extend(supposed);
+    header
+}
+
+fn step(turn: &Turn) -> RunStep {
+    let drain = &turn.document.drain;
+    RunStep {
+        nodes: turn.nodes.clone(),
+        verdict: turn.document.verdict,
+        outcome: if turn.end.is_some() { drain.outcome } else { DrainOutcome::Finishes },
+        certainty: turn.end.unwrap_or(drain.certainty),
+        evictions: turn.document.gone().count(),
+        forced: turn.forced.len(),
+        pending_pods: turn.document.after.pending_pods,
+        downtime: turn.downtime.clone(),
+    }
+}
+
+/// How the run ends.
+fn result(
+    drainer: &Drainer,
+    turns: &[Turn],
+    refusing: &[&PodDisruptionBudget],
+    findings: &[Finding],
+) -> DrainResult {
+    let ends = match drainer.end {
+        drainers::End::Never => DrainOutcome::Hangs,
+        drainers::End::Fails | drainers::End::Skips | drainers::End::Breaks => DrainOutcome::Fails,
+        drainers::End::Refuses => DrainOutcome::Refused,
+    };
+    let mut per_node = Vec::new();
+    for turn in turns {
+        for node in &turn.document.drain.per_node {
+            per_node.push(NodeResult {
+                node: node.node.clone(),
+                outcome: turn.end.map_or(DrainOutcome::Finishes, |_| ends),
+                certainty: turn.end.unwrap_or(Certainty::Certain),
+                why: turn.end.map(|_| turn.document.drain.why.clone()),
+            });
+        }
+    }
+    let stops = |certainty| turns.iter().find(|turn| turn.end == Some(certainty));
+    let stop = stops(Certainty::Certain).or_else(|| stops(Certainty::Possible));
+    let (outcome, certainty, why) = match (refusing.first(), stop) {
+        (Some(budget), _) => {
+            (DrainOutcome::Refused, Certainty::Certain, refusal(drainer, budget).message)
+        }
+        (None, Some(turn)) => {
+            (ends, turn.end.unwrap_or(Certainty::Certain), turn.document.drain.why.clone())
+        }
+        (None, None) => {
+            let why = Finding::deciding(findings).map(|finding| finding.message.clone());
+            let pods = turns.iter().map(|turn| turn.document.gone().count()).sum();
+            let moved = crate::document::words::counted(pods, "eviction");
+            (DrainOutcome::Finishes, Certainty::Certain, why.unwrap_or(moved))
+        }
+    };
+    DrainResult { outcome, certainty, why, per_node }
+}
+
+/// For how many minutes it waits for pods that may not go, in all.
+fn waits(drainer: &Drainer, turns: &[Turn], start: &Snapshot) -> Span {
+    let patience = drainer.patience.and_then(|minutes| i64::try_from(minutes).ok()).unwrap_or(0);
+    let was_there = |row: &EvictionRow| {
+        let pod = start.pods.find(&row.namespace, &row.pod);
+        pod.is_some_and(|pod| pod.node() == Some(row.node.as_str()))
+    };
+    let least = turns.iter().filter(|turn| turn.forced.iter().any(was_there)).count();
+    // Where pods may go to a node whose turn is still to come, they are waited for again.
+    let most = match turns.iter().any(|turn| !turn.forced.is_empty()) {
+        true if !drainer.cordons_all => turns.len(),
+        _ => least,
+    };
+    match turns.iter().any(|turn| turn.end.is_some()) {
+        true => Span { least: patience, most: patience },
+        false => Span { least: patience * count(least), most: patience * count(most) },
+    }
+}
+
+/// How many evictions concern a pod that has moved before.
+fn moved_again(turns: &[Turn]) -> usize {
+    let mut known = BTreeSet::new();
+    let rows = turns.iter().flat_map(|turn| turn.document.gone());
+    rows.filter(|row| !known.insert((&row.namespace, row.first_name()))).count()
+}
+
+/// How many nodes a run replaces, and by which label they are chosen, where only some of them were
+/// asked about.
+fn whole_pool(asked: &Asked<'_>, snapshot: &Snapshot) -> Option<(usize, String)> {
+    let label = asked.drainer.pool.filter(|_| asked.drainer.replaces_pools())?;
+    let first = snapshot.nodes.find("", asked.request.nodes.first()?)?;
+    let pool = first.metadata.labels.text(label)?;
+    let nodes = snapshot.nodes.seen().iter();
+    let all = nodes.filter(|node| node.metadata.labels.text(label) == Some(pool)).count();
+    (all > asked.request.nodes.len()).then(|| (all, format!("{label}={pool}")))
+}
+
+/// The DaemonSets whose pods go, too, as they do not tolerate Karpenter's taint.
+fn daemon_sets(asked: &Asked<'_>, snapshot: &Snapshot) -> Vec<String> {
+    if asked.drainer.pods != Pods::Karpenter {
+        return Vec::new();
+    }
+    let pods = asked.request.nodes.iter().flat_map(|node| snapshot.pods.seen_on(node));
+    let owners = pods
+        .filter(|pod| !drain::outlasts_disruption(pod))
+        .filter_map(|pod| pod.metadata.controller());
+    let sets = owners.filter(|owner| owner.kind == "DaemonSet").map(|owner| owner.name.clone());
+    sets.collect::<BTreeSet<_>>().into_iter().collect()
+}
+
+fn refusal(drainer: &Drainer, budget: &PodDisruptionBudget) -> Finding {
+    let (namespace, name) = (&budget.metadata.namespace, &budget.metadata.name);
+    let word = match drainer.demands {
+        Demand::Now => "allows no eviction now",
+        _ => "never allows an eviction",
+    };
+    finding(
+        Code::PdbBlocksDrain,
+        Severity::Unsafe,
+        Certainty::Certain,
+        object("PodDisruptionBudget", namespace, name),
+        format!("PDB {name} ({}) {word}", demand(budget)),
+    )
+    .shown_by(vec![format!(
+        "{} healthy, {} required, {} expected",
+        budget.status.current_healthy, budget.status.desired_healthy, budget.status.expected_pods
+    )])
+    .so(format!("{} does not begin", drainer.title))
+}
+
+/// That data ends with the disk of an old node.
+fn lost_data(drainer: &Drainer, claim: &LocalClaim) -> Finding {
+    let (severity, certainty) = match claim.alone {
+        true => (Severity::Unsafe, Certainty::Certain),
+        false => (Severity::AtRisk, Certainty::Possible),
+    };
+    let LocalClaim { namespace, name, node, .. } = claim;
+    let message = format!("the data of claim {name} is lost with the disk of {node}");
+    let about = object("PersistentVolumeClaim", namespace, name);
+    finding(Code::LocalData, severity, certainty, about, message)
+        .on(node.clone())
+        .so(match drainer.old_node {
+            OldNode::Gone => "its pod waits for a node that no longer exists",
+            _ => "the node returns with the same name, with an empty disk",
+        }
+        .to_owned())
+        .fix(Remedy::new(
+            "copy the data to a volume that outlasts its node first, or leave the node \
+                out",
+        ))
+}
+
+/// That a pod is deleted past its budgets.
+fn forced(drainer: &Drainer, pod: &ForcedPod) -> Finding {
+    let after = match drainer.waits() {
+        Some(time) if drainer.patience != Some(0) => format!(" after {time}"),
+        _ => String::new(),
+    };
+    let (code, about, message) = match pod.budgets.first() {
+        Some(budget) => (
+            Code::EvictionBypassesBudget,
+            object("PodDisruptionBudget", &pod.namespace, budget),
+            format!("{} is deleted despite PDB {budget}{after}", pod.pod),
+        ),
+        // Only Karpenter waits for pods without one.
+        None => (
+            Code::PodAwaited,
+            object("Pod", &pod.namespace, &pod.pod),
+            format!("{} is deleted{after} despite karpenter.sh/do-not-disrupt", pod.pod),
+        ),
+    };
+    finding(code, Severity::Unsafe, Certainty::Certain, about, message)
+        .on(pod.node.clone())
+        .so(format!("{} does not wait any longer, and goes on", drainer.title))
+}
+
+/// The finding without advice that needs the node, if the drainer deletes it.
+fn advised(asked: &Asked<'_>, finding: &Finding) -> Finding {
+    let mut finding = finding.clone();
+    if asked.drainer.old_node == OldNode::Gone && finding.remedy.helps == Helps::After {
+        finding.remedy = Remedy::new("add or free a node that can run it");
+    }
+    finding
+}
+
+/// The pods that find no node in the end, and how many nodes more they need, if that helps.
+fn pending(asked: &Asked<'_>, end: &End<'_>) -> (Vec<String>, Option<usize>) {
+    let waits = |pod: &&Pod| pod.node().is_none() && !pod.finished();
+    let before = |pod: &Pod| {
+        end.snapshot
+            .pods
+            .find(&pod.metadata.namespace, &pod.metadata.name)
+            .is_some_and(|old| old.node().is_none())
+    };
+    let left = |snapshot: &Snapshot| -> Vec<String> {
+        let pods = snapshot.pods.seen().filter(waits).filter(|pod| !before(pod));
+        pods.map(|pod| format!("{}/{}", pod.metadata.namespace, first_name(pod))).collect()
+    };
+    let pending = left(end.now);
+    let old = asked.request.nodes.first().and_then(|name| end.snapshot.nodes.find("", name));
+    let (Some(old), false) = (old, pending.is_empty()) else { return (pending, None) };
+    let arena = Arena::new();
+    let mut more = end.now.clone();
+    let mut best = (pending.len(), 0);
+    for number in 1..=MORE {
+        cluster::add_node_like(&mut more, old, &asked.request.nodes);
+        let rest = remediation::at_rest(Before::new(arena.alloc(more.clone())), &arena);
+        let still = left(rest.snapshot()).len();
+        if still < best.0 {
+            best = (still, number);
+        }
+        if still == 0 {
+            break;
+        }
+    }
+    (pending, Some(best.1).filter(|number| *number > 0))
+}
+
+/// A setting of the drainer, for these nodes.
+fn told(asked: &Asked<'_>, setting: &Setting, stopped: &[&Turn], end: &End<'_>) -> SettingInfo {
+    let stop = stopped.first().and_then(|turn| turn.nodes.first());
+    let name = stop.or(asked.request.nodes.first()).map_or("", String::as_str);
+    let node = end.snapshot.nodes.find("", name);
+    let annotation = |key: &str| node.and_then(|node| node.metadata.annotations.text(key));
+    let filled = |word: &str| {
+        let pool = node.and_then(|node| node.metadata.labels.text(asked.drainer.pool?));
+        word.replace("{node}", name)
+            .replace("{pool}", pool.unwrap_or("POOL"))
+            .replace("{machine}", annotation("cluster.x-k8s.io/machine").unwrap_or("MACHINE"))
+            .replace(
+                "{namespace}",
+                annotation("cluster.x-k8s.io/cluster-namespace").unwrap_or("NAMESPACE"),
+            )
+    };
+    let mut words = Vec::new();
+    for word in setting.command.split_whitespace() {
+        words.push(filled(word));
+        // kubectl takes all nodes in one command.
+        if word == "{node}" && words[0] == "kubectl" {
+            words.extend(stopped.iter().flat_map(|turn| &turn.nodes).skip(1).cloned());
+        }
+    }
+    let command = match words.as_slice() {
+        [] => None,
+        // That of another cluster is not reached with these flags.
+        [program, rest @ ..] if program == "kubectl" && !setting.command.contains("--context") => {
+            Some(asked.request.kubectl.line(rest))
+        }
+        words => Some(words.iter().map(|word| shell_quote(word)).collect::<Vec<_>>().join(" ")),
+    };
+    SettingInfo { text: setting.text.to_owned(), command }
+}

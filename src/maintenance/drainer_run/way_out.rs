@@ -1,0 +1,269 @@
+//! What to type before a run, so that it goes through: each change is tried on the whole run.
+
+use std::collections::BTreeSet;
+
+use crate::catalog::drainers::Pods;
+use crate::checks::drain::preflight::{self, Request};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::codes::Code;
+use crate::document::downtime::{Downtime, Fate};
+use crate::document::finding::Certainty;
+use crate::document::hindrance::Hindrance;
+use crate::document::outcome::DrainOutcome;
+use crate::document::preflight::Way;
+use crate::gpustack::install::Found;
+use crate::kubernetes::drain::DrainFlags;
+use crate::kubernetes::eviction;
+use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::maintenance::stuck::without_awaited;
+use crate::remediation::{self, what_if};
+use crate::render::run::DrainerRun;
+
+use crate::maintenance::drainer_run::Asked;
+
+/// The whole run is tried so often: a change may bring to light what stopped it later.
+const TRIES: usize = 3;
+
+/// With more nodes that stop the run the search takes too long.
+const MOST: usize = 50;
+
+/// Adds the way out, or what makes one impossible.
+pub(super) fn add(run: &mut DrainerRun, snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) {
+    let (steps, before, after, costs, interrupted) = Default::default();
+    let start = Tried {
+        steps,
+        before,
+        after,
+        costs,
+        interrupted,
+        cluster: snapshot.clone(),
+        run: run.clone(),
+    };
+    let finishes = match start.until_it_finishes(found, asked) {
+        Ok(finishes) => finishes,
+        Err(reasons) => {
+            run.no_way_out = reasons;
+            return;
+        }
+    };
+    let (best, reasons) = finishes.with_less_downtime(found, asked);
+    let mut downtime = best.run.downtime();
+    if !downtime.is_empty() {
+        run.no_way_out = reasons;
+    }
+    extended(&mut downtime, best.costs);
+    if best.before.is_empty() {
+        remediation::retract(&mut run.findings, snapshot);
+        return;
+    }
+    let (drain, command) = (&best.run.drain, format!("# {}", asked.drainer.title));
+    run.ways.push(Way {
+        downtime,
+        steps: best.steps,
+        before: best.before,
+        after: best.after,
+        ..Way::of(command, drain.outcome, drain.certainty, best.run.verdict)
+    });
+}
+
+/// Commands, and what the run does once they were typed.
+#[derive(Clone)]
+struct Tried {
+    steps: Vec<String>,
+    before: Vec<String>,
+    after: Vec<String>,
+    /// What the commands themselves take down or give up, which the run no longer shows.
+    costs: Vec<Downtime>,
+    /// The workloads of pods that the drainer would have waited for.
+    interrupted: BTreeSet<WorkloadKey>,
+    cluster: Snapshot,
+    run: DrainerRun,
+}
+
+impl Tried {
+    /// With what lets the run finish.
+    ///
+    /// # Errors
+    /// What makes that impossible.
+    fn until_it_finishes(
+        mut self,
+        found: &Found<'_>,
+        asked: &Asked<'_>,
+    ) -> Result<Self, Vec<Hindrance>> {
+        for _ in 0..TRIES {
+            let stops = stops_at(&self.run, &self.cluster);
+            if stops.is_empty() {
+                return Ok(self);
+            }
+            if stops.len() > MOST {
+                let why = format!("{} nodes stop it: ask about fewer nodes at a time", stops.len());
+                return Err(vec![why.into()]);
+            }
+            let lines = self.before.len();
+            for node in stops {
+                match way_past(&node, &self.cluster, found, asked) {
+                    Past::Free => {}
+                    Past::Way(way) => self.change(*way)?,
+                    Past::Awaited(way, workloads) => self.interrupt(*way, workloads)?,
+                    Past::Blocked(reasons) => return Err(reasons),
+                }
+            }
+            if self.before.len() == lines {
+                // Each node drains alone: what the run itself leaves behind stops it.
+                return Err(vec![self.run.drain.why.into()]);
+            }
+            self.run = crate::maintenance::drainer_run::assess(
+                &self.cluster,
+                found,
+                &Asked { brief: true, ..*asked },
+            );
+        }
+        if stops_at(&self.run, &self.cluster).is_empty() { Ok(self) } else { Err(Vec::new()) }
+    }
+
+    /// With what keeps workloads from going down, where that helps; and why others go down.
+    fn with_less_downtime(self, found: &Found<'_>, asked: &Asked<'_>) -> (Self, Vec<Hindrance>) {
+        let steps = self.run.steps.iter().filter(|step| !step.downtime.is_empty());
+        let nodes: Vec<&String> = steps.flat_map(|step| &step.nodes).collect();
+        let mut reasons = Vec::new();
+        let mut better = self.clone();
+        for node in nodes.into_iter().take(MOST) {
+            let mut request = alone(node, asked);
+            request.flags.disable_eviction = asked.drainer.pods == Pods::Killed;
+            let mut drain = preflight::assess(&better.cluster, found, &request);
+            remediation::add(&mut drain, &better.cluster, found, &request);
+            extended(&mut reasons, drain.no_way_out);
+            let way = drain.ways.into_iter().next().map(|way| by_the_drainer(way, &request));
+            if way.is_some_and(|way| better.change(way).is_err()) {
+                break;
+            }
+        }
+        if better.before.len() > self.before.len() {
+            better.run = crate::maintenance::drainer_run::assess(
+                &better.cluster,
+                found,
+                &Asked { brief: true, ..*asked },
+            );
+            let finishes = stops_at(&better.run, &better.cluster).is_empty();
+            if finishes && better.run.downtime().len() < self.run.downtime().len() {
+                return (better, reasons);
+            }
+        }
+        (self, reasons)
+    }
+
+    /// Adds a way that lets go of pods of these workloads, which the drainer waits for.
+    ///
+    /// # Errors
+    /// One of them held up another node before. Its next pod would, too, and has no name yet.
+    fn interrupt(
+        &mut self,
+        way: Way,
+        workloads: BTreeSet<WorkloadKey>,
+    ) -> Result<(), Vec<Hindrance>> {
+        if let Some(again) = self.interrupted.intersection(&workloads).next() {
+            let why = "its replacements hold up the next node, too. Change its pod template first";
+            return Err(vec![Hindrance {
+                workloads: vec![again.name.clone()],
+                why: why.to_owned(),
+            }]);
+        }
+        self.interrupted.extend(workloads);
+        extended(&mut self.costs, way.downtime.clone());
+        self.change(way)
+    }
+
+    /// Adds the commands of a way, and makes its changes.
+    fn change(&mut self, way: Way) -> Result<(), Vec<Hindrance>> {
+        extended(&mut self.steps, way.steps);
+        let quorums = way.downtime.into_iter().filter(|down| down.fate == Fate::MayLoseQuorum);
+        extended(&mut self.costs, quorums.collect());
+        let before = extended(&mut self.before, way.before);
+        // What was changed last is put back first.
+        let mut after = way.after;
+        extended(&mut after, std::mem::take(&mut self.after));
+        self.after = after;
+        self.cluster =
+            what_if::changed(self.cluster.clone(), &before, 0).map_err(|why| vec![why.into()])?;
+        Ok(())
+    }
+}
+
+/// Adds the lines that are not there yet, and gives them.
+fn extended<T: Clone + PartialEq>(lines: &mut Vec<T>, more: Vec<T>) -> Vec<T> {
+    let new: Vec<T> = more.into_iter().filter(|line| !lines.contains(line)).collect();
+    lines.extend(new.iter().cloned());
+    new
+}
+
+/// The nodes at which a pod may not go.
+fn stops_at(run: &DrainerRun, snapshot: &Snapshot) -> Vec<String> {
+    if run.drain.outcome == DrainOutcome::Refused {
+        let budgets = run.findings.iter().filter_map(|finding| {
+            snapshot.budgets.find(finding.object.namespace.as_deref()?, &finding.object.name)
+        });
+        let pods = budgets.filter_map(|budget| {
+            let mut pods = snapshot.pods.seen_in(&budget.metadata.namespace);
+            pods.find(|pod| pod.node().is_some() && eviction::selects(budget, pod))
+        });
+        let nodes: BTreeSet<&str> = pods.filter_map(|pod| pod.node()).collect();
+        return nodes.into_iter().map(str::to_owned).collect();
+    }
+    let steps = run.steps.iter();
+    let stops = steps.filter(|step| step.outcome != DrainOutcome::Finishes || step.forced > 0);
+    stops.flat_map(|step| step.nodes.clone()).collect()
+}
+
+/// How the pods of a node can go.
+enum Past {
+    /// As it is.
+    Free,
+    /// With these changes.
+    Way(Box<Way>),
+    /// With commands on pods of these workloads, which the drainer waits for.
+    Awaited(Box<Way>, BTreeSet<WorkloadKey>),
+    /// Not at all, for these reasons.
+    Blocked(Vec<Hindrance>),
+}
+
+/// The changes with which the pods of a node go, without its cordon.
+fn way_past(node: &str, snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> Past {
+    let request = alone(node, asked);
+    let mut alone = preflight::assess(snapshot, found, &request);
+    let drain = &alone.drain;
+    if drain.outcome == DrainOutcome::Finishes && drain.certainty == Certainty::Certain {
+        return Past::Free;
+    }
+    remediation::add(&mut alone, snapshot, found, &request);
+    let awaited = without_awaited(snapshot, found, &request, &alone);
+    let way = alone.ways.into_iter().next().map(|way| by_the_drainer(way, &request));
+    let pods = alone.findings.into_iter().filter(|finding| finding.code == Code::PodAwaited);
+    let pods = pods.filter_map(|it| snapshot.pods.find(&it.object.namespace?, &it.object.name));
+    let workloads = pods.filter_map(|pod| workloads::key(snapshot, pod));
+    match (way.filter(|way| !way.before.is_empty()), awaited) {
+        (Some(way), _) => Past::Way(Box::new(way)),
+        (None, Some(way)) => Past::Awaited(Box::new(way), workloads.collect()),
+        (None, None) => Past::Blocked(alone.no_way_out),
+    }
+}
+
+/// The drain of one node, with the drainer's habits.
+fn alone(node: &str, asked: &Asked<'_>) -> Request {
+    Request {
+        nodes: vec![node.to_owned()],
+        flags: DrainFlags { timeout: None, ..asked.drainer.flags() },
+        one_by_one: false,
+        by: asked.drainer.in_findings(),
+        ..asked.request.clone()
+    }
+}
+
+/// The drainer cordons and drains the node itself.
+fn by_the_drainer(mut way: Way, request: &Request) -> Way {
+    let own = ["cordon", "uncordon"].map(|verb| request.kubectl.line([verb, &request.nodes[0]]));
+    let drain = request.kubectl.line(["drain"]);
+    way.before.retain(|line| !own.contains(line) && !line.starts_with(&drain));
+    way.after.retain(|line| !own.contains(line));
+    way.steps.pop();
+    way
+}

@@ -1,0 +1,98 @@
+//! `--each`: every node as if drained alone, from one snapshot.
+
+use std::collections::BTreeSet;
+use std::panic::resume_unwind;
+use std::thread;
+
+use crate::checks::assessed;
+use crate::cluster::snapshot::Snapshot;
+use crate::document::finding::{Finding, NotAssessed, Verdict};
+use crate::document::preflight::Header;
+use crate::document::provided::Provided;
+use crate::gpustack::install::Found;
+use crate::render::each::{DrainPreflights, NodePreflight, of_node};
+use crate::simulation::before::Before;
+
+use crate::checks::drain::preflight::{self, Request};
+
+/// Judges the drain of each node alone. What `drain-preflight NODE` says of a node is what its row
+/// says.
+pub fn assess(snapshot: &Snapshot, found: &Found<'_>, request: &Request) -> DrainPreflights {
+    let install = found.one();
+    // No node's drain hangs on another's, so each processor takes its part of them.
+    let processors = thread::available_parallelism().map_or(1, usize::from);
+    let part = request.nodes.len().div_ceil(processors).max(1);
+    let documents = thread::scope(|scope| {
+        let workers: Vec<_> = request
+            .nodes
+            .chunks(part)
+            .map(|names| scope.spawn(|| judge(snapshot, found, request, names)))
+            .collect();
+        let parts = workers
+            .into_iter()
+            .map(|worker| worker.join().unwrap_or_else(|panic| resume_unwind(panic)));
+        parts.flatten().collect::<Vec<_>>()
+    });
+    let (mut nodes, mut findings, mut not_assessed) = (Vec::new(), Vec::new(), BTreeSet::new());
+    for (node, of_node, gaps) in documents {
+        nodes.push(node);
+        findings.extend(of_node);
+        not_assessed.extend(gaps);
+    }
+    let lost = |row: &NodePreflight| (row.gone.len(), row.pending_pods.most, row.away, row.evicted);
+    nodes.sort_by(|a, b| {
+        (b.verdict, b.outcome, b.certainty, lost(b), &a.node).cmp(&(
+            a.verdict,
+            a.outcome,
+            a.certainty,
+            lost(a),
+            &b.node,
+        ))
+    });
+    assessed::sort(&mut findings);
+    let verdict = nodes.iter().map(|row| row.verdict).max().unwrap_or(Verdict::Safe);
+    let known = nodes.iter().map(|row| row.verdict).filter(|verdict| *verdict != Verdict::Unknown);
+    let known = known.max().unwrap_or(Verdict::Safe);
+    let provided = Provided::all(nodes.iter().filter_map(|row| row.provided.as_ref()))
+        .filter(|_| verdict == Verdict::Unknown)
+        .map(|provided| Provided { verdict: provided.verdict.max(known), ..provided });
+    DrainPreflights {
+        header: Header { provided, ..assessed::header("DrainPreflights", snapshot, install) },
+        flags: request.flag_words.clone(),
+        verdict,
+        nodes,
+        findings,
+        not_assessed: not_assessed.into_iter().collect(),
+        by: None,
+        other_drainers: Vec::new(),
+    }
+}
+
+/// The row of each of these nodes, with its findings and what was not assessed.
+fn judge(
+    snapshot: &Snapshot,
+    found: &Found<'_>,
+    request: &Request,
+    names: &[String],
+) -> Vec<(NodePreflight, Vec<Finding>, Vec<NotAssessed>)> {
+    let before = Before::new(snapshot);
+    let mut alone = request.clone();
+    let documents = names.iter().map(|node| {
+        alone.nodes = vec![node.clone()];
+        let judged = preflight::judge_in_short(&before, found, &alone);
+        let row = NodePreflight::new(
+            node,
+            &judged.findings,
+            &judged.drain,
+            judged.gone,
+            &judged.losses,
+            judged.pending,
+        );
+        (
+            NodePreflight { provided: judged.provided, ..row },
+            of_node(node, judged.findings).collect::<Vec<_>>(),
+            judged.not_assessed,
+        )
+    });
+    documents.collect::<Vec<_>>()
+}

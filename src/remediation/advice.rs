@@ -1,0 +1,112 @@
+//! Tries what standing findings advise: a command that leaves its problem, or makes another one, gives
+//! way to the next.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::cluster::snapshot::Snapshot;
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, ObjectRef, Remedy};
+use crate::gpustack::install::{self, Found, Install};
+
+use super::what_if;
+
+/// So much work at most, as the pods of all clusters that are judged.
+const WORK: usize = 60_000;
+
+/// A small cluster counts as one with so many pods.
+const LEAST: usize = 2_000;
+
+/// What more replicas bring along and the values that are advised with them settle; and what passes
+/// by itself.
+const SETTLED: [Code; 4] =
+    [Code::PdbMissing, Code::StrategyRecreate, Code::LeaderElectionDisabled, Code::LeaseHolderGone];
+
+/// What is wrong in a cluster, by code and object.
+type Problems = BTreeSet<(Code, ObjectRef)>;
+
+/// Has each finding that counts advise what helps; `assess` gives the findings of another cluster.
+pub fn tried(
+    findings: &mut [Finding],
+    snapshot: &Snapshot,
+    install: Option<&Install<'_>>,
+    assess: impl Fn(&Snapshot, Option<&Install<'_>>) -> Vec<Finding>,
+) {
+    // The command, if it changes the cluster in a way that can be tried.
+    let change = |remedy: &Remedy| {
+        remedy.command.clone().filter(|command| what_if::may_help(snapshot, command))
+    };
+    let after = |cluster: &Snapshot, commands: &[String]| {
+        let changed = what_if::changed(cluster.clone(), commands, 0).ok()?;
+        // Not every view has a finding for a replica that fits nowhere.
+        if pending(&changed) > pending(cluster) {
+            return None;
+        }
+        let found = install
+            .map(|install| install::find(&changed, Some(install.release), Some(install.namespace)));
+        let problems = problems(&assess(&changed, found.as_ref().and_then(Found::one)));
+        Some((changed, problems))
+    };
+    let pods = snapshot.pods.seen().len();
+    let mut standing = problems(findings);
+    // One more than can be tried is enough to know that there are too many.
+    let open = findings.iter().filter(|finding| finding.counts());
+    let fixes = open.filter_map(|finding| Some((change(&finding.remedy)?, known_by(finding))));
+    let (advised, changeable): (Vec<String>, Problems) = fixes.take(WORK / pods.max(1) + 1).unzip();
+    // Mostly one look shows that all of it helps. Each command costs a pass over the pods, though.
+    if advised.is_empty()
+        || advised.len() * pods <= WORK
+            && after(snapshot, &advised).is_some_and(|(_, left)| {
+                left.is_disjoint(&changeable) && harmless(&left, &standing)
+            })
+    {
+        return;
+    }
+    let mut cluster = snapshot.clone();
+    let mut solved_by: BTreeMap<(Code, ObjectRef), Remedy> = BTreeMap::new();
+    let mut left = WORK / pods.max(LEAST);
+    let open = findings.iter_mut().filter(|finding| finding.counts());
+    for finding in open.filter(|finding| change(&finding.remedy).is_some()) {
+        let problem = known_by(finding);
+        if let Some(remedy) = solved_by.get(&problem) {
+            // What was done about another one solves it.
+            finding.remedy = remedy.clone();
+            continue;
+        }
+        let options = std::iter::once(finding.remedy.clone()).chain(finding.otherwise.clone());
+        for option in options {
+            let Some(command) = change(&option) else {
+                finding.remedy = option;
+                break;
+            };
+            if left == 0 {
+                return;
+            }
+            left -= 1;
+            let Some((changed, problems)) = after(&cluster, &[command]) else { continue };
+            if !problems.contains(&problem) && harmless(&problems, &standing) {
+                let solved = standing.difference(&problems).cloned();
+                solved_by.extend(solved.map(|solved| (solved, option.clone())));
+                (cluster, standing) = (changed, problems);
+                finding.remedy = option;
+                break;
+            }
+        }
+    }
+}
+
+fn pending(cluster: &Snapshot) -> usize {
+    cluster.pods.seen().filter(|pod| pod.node().is_none() && !pod.finished()).count()
+}
+
+fn harmless(after: &Problems, before: &Problems) -> bool {
+    after.difference(before).all(|(code, _)| SETTLED.contains(code))
+}
+
+fn problems(findings: &[Finding]) -> Problems {
+    let open = findings.iter().filter(|finding| finding.counts());
+    open.map(known_by).collect()
+}
+
+fn known_by(finding: &Finding) -> (Code, ObjectRef) {
+    (finding.code, finding.object.clone())
+}

@@ -1,0 +1,412 @@
+//! The cluster with changes, once it has come to rest: new pods are scheduled, budgets recounted.
+
+use std::collections::BTreeSet;
+
+use typed_arena::Arena;
+
+use crate::catalog::operators;
+use crate::checks::drain::preflight::Request;
+use crate::cluster::ids::PodId;
+use crate::cluster::objects::{Condition, IntOrPercent, Node, Pod, PodDisruptionBudget, PodStatus};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::words::{NAMED, some_of};
+use crate::kubernetes::disruption::{self, Counted, Status};
+use crate::kubernetes::eviction;
+use crate::kubernetes::scheduling::{self, Decision, Incoming};
+use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::simulation::before::Before;
+use crate::simulation::model::{Effort, PodTemplates};
+use crate::simulation::{successor, trace};
+
+use super::admitted;
+use super::change::{Change, Name};
+use super::{replicas, tolerations};
+
+/// At most so many pods that waited before take the room of an uncordoned node.
+const STRANGERS: usize = 20;
+
+/// What clusters are made from.
+pub struct Clusters<'a> {
+    /// The cluster as it is.
+    pub base: &'a Snapshot,
+    /// The same, with what was looked up about it.
+    pub before: Before<'a>,
+    /// The drain as it was asked for.
+    pub request: &'a Request,
+}
+
+/// Changes that are impossible, and why.
+pub type Refused = Vec<(Change, String)>;
+
+impl Clusters<'_> {
+    /// The cluster with these changes. Where new pods go is chosen anew for each `draw`.
+    ///
+    /// # Errors
+    /// The changes that are impossible, and why.
+    pub fn with<'a>(
+        &self,
+        changes: &[Change],
+        draw: usize,
+        arena: &'a Arena<Snapshot>,
+    ) -> Result<Before<'a>, Refused> {
+        let moves = changes.iter().any(Change::moves_pods);
+        let mut snapshot = self.base.clone();
+        let cordoned = cordoned_together(self.request, changes);
+        if moves {
+            // New pods shall not be scheduled where the drain evicts them.
+            self.cordon(&mut snapshot, cordoned.iter(), true);
+        }
+        let uncordoned = changes.iter().filter_map(|change| match change {
+            Change::Uncordon(node) => Some(node),
+            _ => None,
+        });
+        if uncordoned.clone().next().is_some() {
+            self.cordon(&mut snapshot, uncordoned, false);
+            // What was Pending takes the room before anything else does.
+            let before = Before::new(arena.alloc(snapshot));
+            let before = at_rest(strangers_placed(before, arena, 0), arena, draw);
+            snapshot = before.snapshot().clone();
+        }
+        for change in changes {
+            if let Change::KeepOff(workload) = change {
+                let rolled = tolerations::rolled_out(snapshot, workload);
+                snapshot = rolled.map_err(|why| vec![(change.clone(), why)])?;
+            }
+        }
+        let new = self.change_workloads(&mut snapshot, changes)?;
+        let snapshot: &Snapshot = arena.alloc(snapshot);
+        let (mut before, preempts) = match moves {
+            true => settled(Before::new(snapshot), arena, draw),
+            false => (Before::new(snapshot), false),
+        };
+        if preempts && !new.is_empty() {
+            return Err(preempting(snapshot, new));
+        }
+        let mut refused = Refused::new();
+        for (change, name) in new {
+            let pod = before.snapshot().pods.find(&name.0, &name.1);
+            let why = pod.and_then(|pod| not_ready(&before, pod, cordoned));
+            refused.extend(why.map(|why| (change, why)));
+        }
+        if !refused.is_empty() {
+            return Err(refused);
+        }
+        if let Some(snapshot) = with_budgets(before.snapshot(), changes)? {
+            before.follow(arena.alloc(snapshot), &BTreeSet::new());
+        }
+        Ok(before)
+    }
+
+    fn cordon<'n>(
+        &self,
+        snapshot: &mut Snapshot,
+        nodes: impl Iterator<Item = &'n String>,
+        cordoned: bool,
+    ) {
+        let nodes = nodes.filter_map(|name| self.base.nodes.find("", name));
+        let nodes = nodes.map(|node| with_cordon(node, cordoned)).collect();
+        snapshot.objects.nodes.exchange(nodes);
+    }
+
+    /// Scales workloads and suspends Jobs. Gives the new pods, each with its change.
+    fn change_workloads(
+        &self,
+        snapshot: &mut Snapshot,
+        changes: &[Change],
+    ) -> Result<Vec<(Change, Name)>, Refused> {
+        let mut new = Vec::new();
+        let mut refused = Refused::new();
+        let mut gone = Vec::new();
+        let mut pods = Vec::new();
+        for change in changes {
+            match change {
+                Change::Scale(workload, more) => {
+                    let made = replicas::scale(snapshot, &self.before, workload, *more);
+                    let made = match made {
+                        Ok(made) => made,
+                        Err(why) => {
+                            refused.push((change.clone(), why));
+                            continue;
+                        }
+                    };
+                    new.extend(made.iter().map(|pod| {
+                        let (namespace, name) = pod.key();
+                        (change.clone(), (namespace.to_owned(), name.to_owned()))
+                    }));
+                    pods.extend(made.into_iter().map(|pod| (PodId::default(), pod)));
+                }
+                Change::Suspend((namespace, name)) => {
+                    let Some(mut job) = snapshot.jobs.find(namespace, name).cloned() else {
+                        continue;
+                    };
+                    admitted::job_update(self.base, &job)
+                        .map_err(|why| vec![(change.clone(), why)])?;
+                    job.spec.suspend = true;
+                    snapshot.objects.jobs.exchange(vec![job]);
+                    let of_job = |index: &PodId| {
+                        let pod = snapshot.pods.at(*index);
+                        let owner = pod.metadata.controller();
+                        !pod.finished()
+                            && owner.is_some_and(|owner| owner.kind == "Job" && owner.name == *name)
+                    };
+                    let ended: Vec<PodId> =
+                        snapshot.pods.seen_in(namespace).ids().filter(of_job).collect();
+                    for pod in &ended {
+                        admitted::end(self.base, snapshot.pods.at(*pod))
+                            .map_err(|why| vec![(change.clone(), why)])?;
+                    }
+                    gone.extend(ended);
+                }
+                _ => {}
+            }
+        }
+        if !refused.is_empty() {
+            return Err(refused);
+        }
+        if !gone.is_empty() || !pods.is_empty() {
+            snapshot.objects.pods.exchange(gone, pods);
+        }
+        Ok(new)
+    }
+}
+
+/// The nodes that are cordoned at the same time: none where they are drained one at a time.
+pub fn cordoned_together<'r>(request: &'r Request, changes: &[Change]) -> &'r [String] {
+    if request.in_turn() || changes.contains(&Change::OneByOne) { &[] } else { &request.nodes }
+}
+
+/// The changes to do without when new pods preempt others: half of those with the highest priority,
+/// since the other half may fit.
+fn preempting(snapshot: &Snapshot, new: Vec<(Change, Name)>) -> Refused {
+    let priority = |(_, name): &(Change, Name)| {
+        snapshot.pods.find(&name.0, &name.1).map(|pod| pod.spec.priority)
+    };
+    let highest = new.iter().map(priority).max().flatten();
+    let mut suspects: Vec<_> =
+        new.into_iter().rev().filter(|new| priority(new) == highest).collect();
+    suspects.truncate(suspects.len().div_ceil(2));
+    let why = "another replica would preempt other pods";
+    suspects.into_iter().map(|(change, _)| (change, why.to_owned())).collect()
+}
+
+/// Gives nodes to Pending pods whose workload has no pod with a node, which the simulation would
+/// need as a model. Each `draw` takes another node.
+pub fn strangers_placed<'a>(
+    mut before: Before<'a>,
+    arena: &'a Arena<Snapshot>,
+    draw: usize,
+) -> Before<'a> {
+    for _ in 0..STRANGERS {
+        let snapshot = before.snapshot();
+        let mut pods = snapshot.pods.seen().ids().map(|at| (at, snapshot.pods.at(at)));
+        let placed = pods.find_map(|(at, pod)| Some((at, bound(&before, pod, draw)?)));
+        let Some(placed) = placed else { break };
+        let mut next = snapshot.clone();
+        next.objects.pods.exchange([], vec![placed]);
+        before = Before::new(arena.alloc(next));
+    }
+    before
+}
+
+/// Lets the scheduler place the pods that wait. Where they go is chosen anew for each `draw`.
+pub fn at_rest<'a>(before: Before<'a>, arena: &'a Arena<Snapshot>, draw: usize) -> Before<'a> {
+    settled(before, arena, draw).0
+}
+
+/// The same, and whether pods of others had to make room.
+pub fn settled<'a>(
+    before: Before<'a>,
+    arena: &'a Arena<Snapshot>,
+    draw: usize,
+) -> (Before<'a>, bool) {
+    let snapshot = before.snapshot();
+    let waiting = snapshot.pods.seen().filter(|pod| pod.node().is_none() && !pod.finished());
+    let workloads: BTreeSet<WorkloadKey> =
+        waiting.filter_map(|pod| workloads::key(snapshot, pod)).collect();
+    let models: BTreeSet<Name> =
+        workloads.iter().filter_map(|workload| a_bound_pod(&before, workload)).collect();
+    if models.is_empty() {
+        return (before, false);
+    }
+    let effort = Effort { followed: true, quick: true };
+    let templates = PodTemplates::new(snapshot, &[], &models).before(&[], effort);
+    let trace = trace::at_rest(&before, &templates, draw);
+    // Most victims take no part in the model, and are only named.
+    let preempts = !trace.final_states[0].preempted.is_empty() || !trace.victims.is_empty();
+    let changes = successor::at_rest(&trace);
+    drop(trace);
+    (changes.make(before, arena), preempts)
+}
+
+fn a_bound_pod(before: &Before<'_>, workload: &WorkloadKey) -> Option<Name> {
+    let made = before.of_workload(workload);
+    let member = made.iter().flat_map(|made| &made.pods).find(|member| member.bound)?;
+    let (namespace, name) = before.pod(member.index).key();
+    Some((namespace.to_owned(), name.to_owned()))
+}
+
+/// The pod on a node that takes it, where it waits for one and no pod of its workload has any.
+fn bound(before: &Before<'_>, pod: &Pod, draw: usize) -> Option<Pod> {
+    let waits = pod.node().is_none() && !pod.finished() && !pod.metadata.terminating();
+    let workload = workloads::key(before.snapshot(), pod);
+    if !waits
+        || scheduling::gated(&pod.spec)
+        || workload.is_some_and(|workload| a_bound_pod(before, &workload).is_some())
+    {
+        return None;
+    }
+    let decisions = scheduling::decide_all(&before.placement, &incoming(pod));
+    let nodes = decisions.get(&Decision::Fits)?;
+    let node = nodes.iter().nth(draw.checked_rem(nodes.len())?)?;
+    let mut bound = pod.clone();
+    bound.node_name = before.placement.node(node).name().to_owned().into();
+    bound.spec = Pod::asks((*pod.spec).clone(), &bound.node_name);
+    bound.status = PodStatus::default();
+    bound.status.phase = "Running".to_owned().into();
+    let ready = Condition {
+        kind: "Ready".to_owned().into(),
+        status: "True".to_owned().into(),
+        ..Condition::default()
+    };
+    bound.status.conditions = vec![ready].into();
+    Some(bound)
+}
+
+fn incoming(pod: &Pod) -> Incoming<'_> {
+    Incoming { namespace: &pod.metadata.namespace, labels: &pod.metadata.labels, spec: &pod.spec }
+}
+
+/// Why a new pod does not get Ready, where these nodes are cordoned for the drain.
+fn not_ready(before: &Before<'_>, pod: &Pod, drained: &[String]) -> Option<String> {
+    if pod.ready() {
+        return None;
+    }
+    let nodes = before.snapshot().nodes.seen().iter();
+    let others: Vec<&Node> = nodes.filter(|node| !drained.contains(&node.metadata.name)).collect();
+    let name = |node: &&Node| node.metadata.name.clone();
+    if others.is_empty() {
+        return Some("there is no other node".to_owned());
+    }
+    if others.iter().all(|node| !node.ready()) {
+        let names: Vec<String> = others.iter().map(name).collect();
+        return Some(match names.as_slice() {
+            [only] => format!("the only other node, {only}, is not Ready"),
+            several => format!("no other node is Ready: {}", some_of(several, NAMED)),
+        });
+    }
+    if let Some(node) = pod.node() {
+        let silent = others.iter().any(|other| other.metadata.name == node && !other.ready());
+        return Some(match silent {
+            true => format!("another replica would run on {node}, which is not Ready"),
+            false => format!("another replica would not become Ready on {node}"),
+        });
+    }
+    let decisions = scheduling::decide_all(&before.placement, &incoming(pod));
+    if let Some(why) = decisions.keys().find_map(|decision| match decision {
+        Decision::Unknown(why) => Some(why),
+        _ => None,
+    }) {
+        return Some(format!("it is unknown whether another replica fits on a node ({why})"));
+    }
+    let refusals = decisions.into_iter().filter_map(|(decision, nodes)| {
+        let Decision::Refused(refusal) = decision else { return None };
+        let names = nodes.iter().map(|node| before.placement.node(node).name().to_owned());
+        let names: Vec<String> = names.filter(|name| !drained.contains(name)).collect();
+        (!names.is_empty()).then(|| format!("{}: {}", some_of(&names, NAMED), refusal.words))
+    });
+    let refusals: Vec<String> = refusals.collect();
+    Some(format!("another replica does not fit on any other node ({})", refusals.join("; ")))
+}
+
+/// The node with or without a cordon.
+pub fn with_cordon(node: &Node, cordoned: bool) -> Node {
+    let mut node = node.clone();
+    node.spec.unschedulable = cordoned;
+    if !cordoned {
+        let taints = node.spec.taints.iter();
+        let left = taints.filter(|taint| taint.key != "node.kubernetes.io/unschedulable");
+        node.spec.taints = left.cloned().collect::<Vec<_>>().into();
+    }
+    node
+}
+
+/// The cluster with budgets changed and counted anew; `None` where no change concerns any.
+fn with_budgets(snapshot: &Snapshot, changes: &[Change]) -> Result<Option<Snapshot>, Refused> {
+    let namespaces: BTreeSet<&str> = changes
+        .iter()
+        .filter_map(|change| match change {
+            Change::Scale(workload, _) => Some(workload.namespace.as_str()),
+            _ => change.budget().map(|(namespace, _)| namespace.as_str()),
+        })
+        .collect();
+    if namespaces.is_empty() {
+        return Ok(None);
+    }
+    let mut budgets = Vec::new();
+    for budget in namespaces.iter().flat_map(|namespace| snapshot.budgets.seen_in(namespace)) {
+        let counted = recounted(snapshot, budget.clone());
+        let mut changed = counted.clone();
+        let about = changes.iter().filter(|change| {
+            change.budget().is_some_and(|(namespace, name)| {
+                *budget.metadata.namespace == **namespace && budget.metadata.name == *name
+            })
+        });
+        for change in about {
+            let guard = operators::of_budget(snapshot, budget);
+            if let Some(guard) = guard.filter(operators::Guard::written_back) {
+                let operator = guard.operator().unwrap_or("its operator");
+                let name = &budget.metadata.name;
+                return Err(vec![(change.clone(), format!("{operator} writes PDB {name} back"))]);
+            }
+            if let Some(program) = operators::writes_budget_back(budget) {
+                let name = &budget.metadata.name;
+                return Err(vec![(change.clone(), format!("{program} writes PDB {name} back"))]);
+            }
+            change_budget(&mut changed, change);
+        }
+        budgets.push(if changed == counted { counted } else { recounted(snapshot, changed) });
+    }
+    let mut snapshot = snapshot.clone();
+    snapshot.objects.budgets.exchange(budgets);
+    Ok(Some(snapshot))
+}
+
+fn change_budget(budget: &mut PodDisruptionBudget, change: &Change) {
+    match change {
+        Change::EvictUnready(_) => {
+            budget.spec.unhealthy_pod_eviction_policy = Some("AlwaysAllow".to_owned());
+        }
+        Change::Deselect(_) => budget.spec.selector = None,
+        Change::Allow(_, pods) => {
+            let least = (budget.status.current_healthy - pods).max(0);
+            budget.spec.max_unavailable = None;
+            budget.spec.min_available = Some(IntOrPercent::Int(least));
+        }
+        _ => {}
+    }
+}
+
+/// The budget with the status that the disruption controller would write.
+pub fn recounted(snapshot: &Snapshot, mut budget: PodDisruptionBudget) -> PodDisruptionBudget {
+    let pods = snapshot.pods.seen_in(&budget.metadata.namespace);
+    let counted: Vec<Counted<'_>> = pods
+        .filter(|pod| eviction::selects(&budget, pod))
+        .map(|pod| Counted {
+            namespace: &pod.metadata.namespace,
+            name: &pod.metadata.name,
+            controller: pod.metadata.controller(),
+            healthy: pod.ready() && !pod.metadata.terminating(),
+        })
+        .collect();
+    let status = disruption::status(snapshot, &budget, &counted);
+    drop(counted);
+    let Ok(status) = status else { return budget };
+    budget.status.observed_generation = budget.metadata.generation;
+    budget.status.disruptions_allowed = status.allowed();
+    if let Status::Computed { healthy, desired, expected } = status {
+        budget.status.current_healthy = healthy;
+        budget.status.desired_healthy = desired;
+        budget.status.expected_pods = expected;
+    }
+    budget
+}

@@ -1,0 +1,98 @@
+//! What an operator does for a pod that its own disruption budget holds: nobody else may change
+//! that budget.
+
+use std::collections::BTreeMap;
+
+use crate::catalog::operators;
+use crate::checks::drain::preflight::{self, Request};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::finding::Certainty;
+use crate::document::preflight::{Action, DrainPreflight, Way};
+use crate::gpustack::install::Found;
+use crate::render;
+
+use super::{in_words, problem};
+
+/// The drain after the steps of the operators whose budgets hold it up; how long these take, and
+/// whether they do it, is theirs to say.
+pub fn way(
+    document: &DrainPreflight,
+    snapshot: &Snapshot,
+    found: &Found<'_>,
+    request: &Request,
+) -> Option<Way> {
+    let steps = steps(document, snapshot)?;
+    let mut moved = snapshot.clone();
+    for (namespace, name) in steps.keys() {
+        moved.objects.budgets.remove(namespace, name);
+    }
+    let after = preflight::assess(&moved, found, request);
+    let problems = problem::of(&after, &moved, request);
+    if problems.open > 0 {
+        return None;
+    }
+    let kubectl = &request.kubectl;
+    let commands = |steps: &mut dyn Iterator<Item = Vec<String>>| -> Vec<String> {
+        let mut lines: Vec<String> = steps.filter_map(|words| kubectl.program(&words)).collect();
+        lines.dedup();
+        lines
+    };
+    let nodes = request.nodes.iter().map(String::as_str);
+    let mut back = vec![kubectl.line(std::iter::once("uncordon").chain(nodes))];
+    back.extend(commands(&mut steps.values().filter_map(|step| undone(&step.command))));
+    let (command, outcome) = (after.drain_command.clone(), after.drain.outcome);
+    Some(Way {
+        downtime: problems.downtime,
+        fewer_replicas: in_words::fewer_replicas(&after, &[]),
+        steps: steps.values().map(|step| step.text.clone()).chain(["drain".to_owned()]).collect(),
+        remarks: render::ways::remarks(&after),
+        before: commands(&mut steps.into_values().map(|step| step.command)),
+        after: back,
+        ..Way::of(command, outcome, Certainty::Possible, after.verdict)
+    })
+}
+
+type Name = (String, String);
+
+/// For each budget over a pod that stays the step of its operator; `None` where one has none that a
+/// command does.
+fn steps(
+    document: &DrainPreflight,
+    snapshot: &Snapshot,
+) -> Option<BTreeMap<Name, operators::Step>> {
+    let stays = |action| matches!(action, Action::Stuck | Action::Fail | Action::Refuse);
+    let mut steps = BTreeMap::new();
+    for row in document.evictions.iter().filter(|row| stays(row.action)) {
+        let [name] = row.budgets.as_slice() else { return None };
+        let budget = snapshot.budgets.find(&row.namespace, name)?;
+        let pod = snapshot.pods.find(&row.namespace, &row.pod)?;
+        let guard =
+            operators::of_budget(snapshot, budget).filter(operators::Guard::written_back)?;
+        let step = guard.steps(pod).into_iter().find(|step| changes(&step.command))?;
+        steps.insert((row.namespace.clone(), name.clone()), step);
+    }
+    (!steps.is_empty()).then_some(steps)
+}
+
+/// Whether a command changes something by itself, and does not only show or open it.
+fn changes(command: &[String]) -> bool {
+    match command {
+        [program, verb, ..] if program == "kubectl" => {
+            matches!(verb.as_str(), "scale" | "patch" | "annotate" | "label")
+        }
+        [] => false,
+        _ => true,
+    }
+}
+
+/// What takes back that one more replica runs.
+fn undone(command: &[String]) -> Option<Vec<String>> {
+    const REPLICAS: &str = "--replicas=";
+    let replicas = command.iter().find_map(|word| word.strip_prefix(REPLICAS))?;
+    let before = format!("{REPLICAS}{}", replicas.parse::<i64>().ok()? - 1);
+    let word = |word: &String| match word.starts_with(REPLICAS) {
+        true => before.clone(),
+        false => word.clone(),
+    };
+    Some(command.iter().map(word).collect())
+}

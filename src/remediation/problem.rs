@@ -1,0 +1,278 @@
+//! What is wrong with a drain, read from its document.
+
+use crate::catalog::operators::{self, Recreation};
+use crate::checks::drain::preflight::Request;
+use crate::cluster::snapshot::Snapshot;
+use crate::document::codes::Code;
+use crate::document::downtime::{Downtime, Fate, Length};
+use crate::document::drained_by::{DrainedBy, THE_NODE};
+use crate::document::finding::{Certainty, Finding, ObjectRef};
+use crate::document::outcome::DrainOutcome;
+use crate::document::preflight::{
+    Action, DrainPreflight, EvictionRow, ServedKind, UnservedRow, Until, WorkloadLoss,
+};
+use crate::document::words::counted;
+use crate::gpustack::models;
+use crate::kubernetes::drain::{self, Filtered};
+use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::render::models::ModelFate;
+
+/// Something that a change may help against.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Problem {
+    /// kubectl asks for a flag.
+    Refused(&'static str),
+    /// A pod stays.
+    Stays {
+        namespace: String,
+        workload: Option<WorkloadKey>,
+        /// Names of the budgets over it.
+        budgets: Vec<String>,
+    },
+    /// Pods may take longer to stop than the drain waits.
+    Slow,
+    /// A model that GPUStack serves is evicted, or would have to be.
+    Model,
+    /// A workload has no Ready pod for so long.
+    Down(WorkloadKey, Length),
+    /// Pods of a Deployment may come back to the drained node.
+    Returns(WorkloadKey),
+}
+
+/// A workload that goes down, and for how long.
+pub type Outage = (WorkloadKey, Length);
+
+/// What is wrong with a drain.
+#[derive(Debug, Default)]
+pub struct Problems {
+    /// What changes may help against.
+    pub list: Vec<Problem>,
+    /// What goes down, and until when.
+    pub downtime: Vec<Downtime>,
+    /// 0 where the drain finishes for certain, else one more than the pods that stay.
+    pub open: usize,
+    /// Pods that may find no node until the uncordon.
+    pub pending: usize,
+    /// Workloads whose pods may come back to the drained node.
+    pub returning: Vec<String>,
+}
+
+impl Problems {
+    /// How much goes down, for how long, and how much may do so with the machine.
+    pub fn down(&self) -> (usize, usize, usize) {
+        let length = self.downtime.iter().map(|down| down.length as usize).sum();
+        (self.downtime.len(), length, self.returning.len())
+    }
+
+    /// Whether the drain finishes, and nothing goes down in it or after it.
+    pub fn none(&self) -> bool {
+        self.open == 0 && self.down() == (0, 0, 0)
+    }
+
+    /// The workloads that go down.
+    pub fn outages(&self) -> impl Iterator<Item = Outage> {
+        self.list.iter().filter_map(|problem| match problem {
+            Problem::Down(workload, length) => Some((workload.clone(), *length)),
+            _ => None,
+        })
+    }
+
+    /// Adds those of the first part of a drain.
+    pub fn add(&mut self, first: Self) {
+        for down in first.downtime {
+            if !self.downtime.contains(&down) {
+                self.downtime.push(down);
+            }
+        }
+        self.list.extend(first.list);
+        self.list.sort();
+        self.list.dedup();
+        self.open += first.open;
+        self.pending = self.pending.max(first.pending);
+        self.returning.extend(first.returning);
+        self.returning.sort();
+        self.returning.dedup();
+    }
+}
+
+/// Reads the document of a drain from this cluster.
+pub fn of(document: &DrainPreflight, snapshot: &Snapshot, request: &Request) -> Problems {
+    let mut problems = Problems::default();
+    let mut stay = 0;
+    let mut left = Vec::new();
+    for row in &document.evictions {
+        match row.action {
+            Action::Keep => {}
+            Action::Stuck if row.left_terminating => match lost(row, snapshot) {
+                Some(lost) => problems.downtime.push(lost),
+                None => left.push(row),
+            },
+            Action::Refuse | Action::Stuck | Action::Fail => {
+                stay += 1;
+                problems.list.extend(of_pod(row, snapshot, request));
+            }
+            Action::Evict | Action::Delete => problems.downtime.extend(lost(row, snapshot)),
+        }
+    }
+    let ended = document.models.iter().filter(|model| model.fate != ModelFate::Stays);
+    for model in ended {
+        problems.list.push(Problem::Model);
+        if model.alone() {
+            problems.downtime.push(of_model(&model.model, "until it is loaded again".to_owned()));
+        }
+    }
+    for loss in &document.losses {
+        if loss.lowest == 0 || loss.after.least == 0 {
+            let mut down = Downtime::by(request.by, loss);
+            if let Some(row) = left.iter().find(|row| takes_the_name(row, snapshot, loss)) {
+                down.until = format!("while {} stays Terminating", row.pod);
+                left.retain(|row| !takes_the_name(row, snapshot, loss));
+            }
+            let (kind, namespace, name) =
+                (loss.kind.clone(), loss.namespace.clone(), loss.name.clone());
+            problems.list.push(Problem::Down(WorkloadKey { kind, namespace, name }, down.length));
+            problems.downtime.push(down);
+        }
+    }
+    problems.downtime.extend(left_terminating(&left));
+    problems.downtime.extend(document.preempted.iter().cloned());
+    let deployments = returning(document).filter(|object| object.kind == "Deployment");
+    for ObjectRef { kind, namespace, name } in deployments.cloned() {
+        problems.returning.push(name.clone());
+        let namespace = namespace.unwrap_or_default();
+        problems.list.push(Problem::Returns(WorkloadKey { kind, namespace, name }));
+    }
+    problems
+        .downtime
+        .extend(document.unserved.iter().filter_map(|row| no_endpoint(row, request.by)));
+    let drain = &document.drain;
+    let finishes = drain.outcome == DrainOutcome::Finishes && drain.certainty == Certainty::Certain;
+    if !finishes && request.flags.timeout.is_some() {
+        problems.list.push(Problem::Slow);
+    }
+    problems.list.sort();
+    problems.list.dedup();
+    problems.open = if finishes { 0 } else { 1 + stay };
+    problems.pending = usize::try_from(document.after.pending_pods.most).unwrap_or(0);
+    problems
+}
+
+/// The workloads of which a pod may come back to the drained node.
+pub fn returning(document: &DrainPreflight) -> impl Iterator<Item = &ObjectRef> {
+    let returns = |finding: &&Finding| {
+        finding.code == Code::ReplacementReturns
+            && finding.counts()
+            && finding.object.kind != "Node"
+    };
+    document.findings.iter().filter(returns).map(|finding| &finding.object)
+}
+
+fn of_pod(row: &EvictionRow, snapshot: &Snapshot, request: &Request) -> Option<Problem> {
+    let pod = snapshot.pods.find(&row.namespace, row.first_name());
+    if pod.is_some_and(models::is_made_by_gpustack) {
+        return Some(Problem::Model);
+    }
+    if row.action == Action::Refuse {
+        let filtered = drain::filter(snapshot, pod?, &request.flags, snapshot.observed_at);
+        return match filtered {
+            Filtered::Refuse(refusal) => Some(Problem::Refused(refusal.flag())),
+            _ => None,
+        };
+    }
+    Some(Problem::Stays {
+        namespace: row.namespace.clone(),
+        workload: pod.and_then(|pod| workloads::key(snapshot, pod)),
+        budgets: row.budgets.clone(),
+    })
+}
+
+/// Whether a pod that stays Terminating keeps its name from the next one of its workload, which a
+/// ReplicaSet's pods do not share.
+fn takes_the_name(row: &EvictionRow, snapshot: &Snapshot, loss: &WorkloadLoss) -> bool {
+    let pod = snapshot.pods.find(&row.namespace, row.first_name());
+    let workload = pod.and_then(|pod| workloads::key(snapshot, pod));
+    loss.kind != "Deployment"
+        && loss.kind != "ReplicaSet"
+        && workload.is_some_and(|workload| loss.of(&workload))
+}
+
+fn left_terminating(left: &[&EvictionRow]) -> Option<Downtime> {
+    match left {
+        [] => None,
+        [row] => Some(Downtime::left_terminating(row.pod.clone(), 1)),
+        _ => Some(Downtime::left_terminating(counted(left.len(), "pod"), left.len())),
+    }
+}
+
+/// A pod that is evicted, and that nothing recreates.
+fn lost(row: &EvictionRow, snapshot: &Snapshot) -> Option<Downtime> {
+    let pod = snapshot.pods.find(&row.namespace, &row.pod)?;
+    if row.owner.is_some() || pod.finished() || models::is_made_by_gpustack(pod) {
+        return None;
+    }
+    let recreation = operators::of_pod(snapshot, pod).map(|info| info.recreation());
+    match recreation {
+        None | Some(Recreation::Never) => Some(Downtime::of_pod(pod.key(), Fate::Lost)),
+        Some(Recreation::Perhaps | Recreation::Unknown) => {
+            Some(Downtime::of_pod(pod.key(), Fate::MayBeLost))
+        }
+        Some(_) => None,
+    }
+}
+
+/// A StatefulSet that has no Ready pod once it is scaled down by so many again: it gives up its highest
+/// ordinals, and the pods that the drain evicted do not run after it either.
+pub fn of_scaling_back(
+    document: &DrainPreflight,
+    set: &WorkloadKey,
+    more: i64,
+) -> Option<Downtime> {
+    let mut losses = document.losses.iter();
+    let loss = losses.find(|loss| loss.of(set))?;
+    let gone = loss.after_uncordon.least < loss.before && loss.after_uncordon.least <= more;
+    gone.then(|| Downtime {
+        length: Length::UntilReplaced,
+        what: format!("statefulset {} ({})", set.name, set.namespace),
+        name: set.name.clone(),
+        fate: Fate::NoReadyPod,
+        until: "once you scale it back, until its first pod runs again".to_owned(),
+    })
+}
+
+/// A model that GPUStack serves from the node alone.
+pub fn of_model(model: &str, until: String) -> Downtime {
+    Downtime {
+        length: Length::UntilReplaced,
+        what: format!("model {model}"),
+        name: format!("model {model}"),
+        fate: Fate::NoAnswer,
+        until,
+    }
+}
+
+fn no_endpoint(row: &UnservedRow, by: DrainedBy) -> Option<Downtime> {
+    let kind = match row.what {
+        ServedKind::Service => return None,
+        ServedKind::Webhook => "webhook",
+        ServedKind::ApiService => "API",
+        ServedKind::Conversion => "conversion webhook of",
+    };
+    let (length, until) = match row.until {
+        Until::Already => return None,
+        Until::ReplacementReady => {
+            (Length::UntilReplaced, "until a replacement is Ready".to_owned())
+        }
+        Until::Uncordon => (Length::UntilUncordoned, by.until_back(THE_NODE)),
+        Until::Never => (Length::ForGood, "until you fix it".to_owned()),
+    };
+    let webhook = format!("{kind} {}", row.name);
+    let (what, name, fate) = match &row.no_new_pods {
+        Some(place) => (
+            format!("pod creation{place} ({webhook})"),
+            format!("pod creation{place}"),
+            Fate::Fails,
+        ),
+        None => (webhook.clone(), webhook, Fate::NoEndpoint),
+    };
+    Some(Downtime { length, what, name, fate, until })
+}

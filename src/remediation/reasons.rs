@@ -1,0 +1,60 @@
+//! What makes a way out impossible.
+
+use crate::document::finding::{Finding, Severity};
+use crate::document::hindrance::Hindrance;
+
+use super::WorkloadKey;
+use super::change::Change;
+use super::problem::Problem;
+use super::search::{Judged, Search};
+
+/// Why these problems are left, a sentence each.
+pub fn reasons(search: &Search<'_>, judged: &Judged) -> Vec<Hindrance> {
+    let mut reasons: Vec<Hindrance> = Vec::new();
+    let by_none =
+        |problem: &Problem| matches!(problem, Problem::Stays { budgets, .. } if budgets.is_empty());
+    if judged.problems.list.iter().any(by_none) {
+        reasons.push(judged.document.drain.why.clone().into());
+    }
+    for problem in &judged.problems.list {
+        reasons.extend(reason(search, judged, problem).filter(|new| !reasons.contains(new)));
+    }
+    if reasons.is_empty() {
+        let worst = Finding::deciding(&judged.document.findings);
+        reasons.extend(worst.map(|finding| finding.message.clone().into()));
+    }
+    reasons
+}
+
+fn reason(search: &Search<'_>, judged: &Judged, problem: &Problem) -> Option<Hindrance> {
+    let why = match problem {
+        Problem::Refused(flag) => format!("kubectl asks for {flag}"),
+        Problem::Slow => "pods may take longer to stop than --timeout allows".to_owned(),
+        Problem::Model => "GPUStack serves a model from the node".to_owned(),
+        Problem::Stays { workload: Some(workload), .. } | Problem::Down(workload, _) => {
+            if let Some(why) = cannot_scale(search, workload) {
+                return Some(Hindrance { workloads: vec![workload.name.clone()], why });
+            }
+            about(judged, &workload.name)?.message.clone()
+        }
+        Problem::Stays { budgets, .. } => {
+            budgets.iter().find_map(|budget| about(judged, budget))?.message.clone()
+        }
+        Problem::Returns(_) => return None,
+    };
+    Some(why.into())
+}
+
+fn cannot_scale(search: &Search<'_>, workload: &WorkloadKey) -> Option<String> {
+    search.impossible.iter().find_map(|(change, why)| match change {
+        Change::Scale(other, _) if other == workload => Some(why.clone()),
+        _ => None,
+    })
+}
+
+fn about<'a>(judged: &'a Judged, name: &str) -> Option<&'a Finding> {
+    let findings = judged.document.findings.iter();
+    findings
+        .filter(|finding| finding.severity > Severity::Info)
+        .find(|finding| finding.object.name == name)
+}

@@ -1,0 +1,516 @@
+//! Looks for changes with which a drain finishes, and takes as little down as possible: each is
+//! tried in the simulation.
+
+mod outages;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use typed_arena::Arena;
+
+use crate::catalog::operators;
+use crate::checks::drain::one_by_one;
+use crate::checks::drain::preflight::{self, Request, Wanted};
+use crate::cluster::objects::PodDisruptionBudget;
+use crate::document::preflight::{Action, DrainPreflight, EvictionRow};
+use crate::gpustack::install::Found;
+use crate::gpustack::models;
+use crate::kubernetes::selectors;
+use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::remediation::Snapshot;
+use crate::simulation::before::Before;
+
+use super::altered::Clusters;
+use super::change::{Change, Name, with, without};
+use super::last;
+use super::problem::{self, Problem, Problems};
+use super::{quorum, replicas, tolerations};
+
+/// So much work at most, as the pods of all clusters that are judged: some hundred drains of a cluster
+/// with 4,000 pods. An answer must not wait for longer, and may not hang on how fast a machine is.
+const WORK: usize = 400_000;
+
+/// A small cluster counts as one with so many pods.
+const LEAST: usize = 3_000;
+
+/// A drain of more pods is large: it takes too long to simulate it again for each workload.
+const LARGE: usize = 60;
+
+/// At most so many times what seemed to have no solution is tried again after another change.
+const RETRIES: usize = 12;
+
+/// A budget that lacks more healthy pods than this is not helped by more replicas.
+const LACKING: i64 = 5;
+
+/// How far changes are from the goal; the least is the best.
+type Score = (usize, (usize, usize, usize), usize);
+
+/// What a way has to achieve.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Goal {
+    /// The drain finishes, with the least downtime.
+    NothingDown,
+    /// The drain finishes, with the fewest changes.
+    Finishes,
+}
+
+/// A drain from a cluster with changes.
+#[derive(Debug)]
+pub struct Judged {
+    pub document: DrainPreflight,
+    /// What is wrong with it.
+    pub problems: Problems,
+    /// The drain of all other pods before it, where a workload goes last.
+    pub first_drain: Option<String>,
+    /// The budgets of the cluster with the changes.
+    pub budgets: Vec<PodDisruptionBudget>,
+    /// How many replicas of the workloads that gain some are Ready before the drain.
+    pub ready: Vec<(WorkloadKey, i64)>,
+}
+
+/// The search for one drain.
+pub struct Search<'a> {
+    /// The clusters that it looks at.
+    pub clusters: Clusters<'a>,
+    /// The drain as it was asked for.
+    pub request: &'a Request,
+    found: &'a Found<'a>,
+    judged: BTreeMap<(bool, Vec<Change>), Option<Rc<Judged>>>,
+    /// Changes that are impossible, and why.
+    pub impossible: BTreeMap<Change, String>,
+    quick: bool,
+    large: bool,
+    work: usize,
+}
+
+impl<'a> Search<'a> {
+    /// Begins a search.
+    pub fn new(base: &'a Snapshot, found: &'a Found<'a>, request: &'a Request) -> Self {
+        let clusters = Clusters { base, before: Before::new(base), request };
+        let pods = request.nodes.iter().flat_map(|node| clusters.base.pods.seen_on(node));
+        Self {
+            large: pods.count() > LARGE,
+            clusters,
+            request,
+            found,
+            judged: BTreeMap::new(),
+            impossible: BTreeMap::new(),
+            quick: false,
+            work: 0,
+        }
+    }
+
+    /// Takes over the judgement of the drain without changes.
+    pub fn start_from(&mut self, document: &DrainPreflight) {
+        let judged = Judged {
+            problems: problem::of(document, self.clusters.base, self.request),
+            document: document.clone(),
+            first_drain: None,
+            budgets: self.clusters.base.budgets.seen().to_vec(),
+            ready: Vec::new(),
+        };
+        self.judged.insert((false, Vec::new()), Some(Rc::new(judged)));
+    }
+
+    /// Whether the search has taken long enough.
+    fn exhausted(&self) -> bool {
+        self.work > WORK
+    }
+
+    /// The changes that come closest to the goal.
+    pub fn solve(&mut self, goal: Goal) -> Vec<Change> {
+        let changes = self.solve_quickly(Vec::new(), goal);
+        let quick = self.judge_quickly(&changes);
+        let full = self.judge(&changes);
+        match (quick, full) {
+            // What seldom happens is seen by a full judgement alone.
+            (Some(quick), Some(full)) if worse(&full.problems, &quick.problems) => {
+                self.solve_quickly(changes, goal)
+            }
+            _ => changes,
+        }
+    }
+
+    fn solve_quickly(&mut self, changes: Vec<Change>, goal: Goal) -> Vec<Change> {
+        self.quick = true;
+        let changes = self.solve_one_after_the_other(changes, goal);
+        let mut changes = self.needed(changes, goal);
+        if self.large && goal == Goal::NothingDown {
+            changes = self.solve_outages_together(changes);
+        }
+        self.quick = false;
+        changes
+    }
+
+    /// Solves a problem by the change that leaves least, then the next one.
+    fn solve_one_after_the_other(&mut self, mut changes: Vec<Change>, goal: Goal) -> Vec<Change> {
+        let mut unsolved = BTreeSet::new();
+        let mut solved = 0;
+        while let Some(now) = self.judge_as_now(&changes) {
+            let matters = |problem: &&Problem| {
+                !unsolved.contains(*problem) && self.solves_singly(problem, goal)
+            };
+            let Some(problem) = now.problems.list.iter().find(matters).cloned() else { break };
+            match self.best_against(&problem, &now, &changes, goal) {
+                Some(next) => {
+                    changes = next;
+                    solved += 1;
+                    if solved < RETRIES {
+                        unsolved.clear();
+                    }
+                    // Two problems may be solved in turn by what brings the other one back.
+                    if solved > 2 * RETRIES {
+                        break;
+                    }
+                }
+                None => drop(unsolved.insert(problem)),
+            }
+            if self.exhausted() {
+                break;
+            }
+        }
+        changes
+    }
+
+    fn solves_singly(&self, problem: &Problem, goal: Goal) -> bool {
+        match problem {
+            Problem::Down(..) => goal == Goal::NothingDown && !self.large,
+            Problem::Returns(_) => goal == Goal::NothingDown,
+            _ => true,
+        }
+    }
+
+    fn best_against(
+        &mut self,
+        problem: &Problem,
+        now: &Judged,
+        changes: &[Change],
+        goal: Goal,
+    ) -> Option<Vec<Change>> {
+        let mut best: Option<(Score, Vec<Change>)> = None;
+        for option in self.options(problem, now) {
+            if self.exhausted() {
+                break;
+            }
+            let next = with(changes, option);
+            let Some(judged) = self.judge_as_now(&next) else { continue };
+            if judged.problems.list.contains(problem) {
+                continue;
+            }
+            let score = score(&next, &judged.problems, goal);
+            if best.as_ref().is_none_or(|(least, _)| score < *least) {
+                best = Some((score, next));
+            }
+        }
+        best.map(|(_, changes)| changes)
+    }
+
+    /// Leaves out every change without which it comes to the same.
+    fn needed(&mut self, mut changes: Vec<Change>, goal: Goal) -> Vec<Change> {
+        for change in changes.clone().iter().rev() {
+            if self.exhausted() {
+                break;
+            }
+            let less = without(&changes, change);
+            let (Some(all), Some(fewer)) = (self.judge_as_now(&changes), self.judge_as_now(&less))
+            else {
+                continue;
+            };
+            let (all, fewer) = (&all.problems, &fewer.problems);
+            let as_good = goal == Goal::Finishes || fewer.down() <= all.down();
+            if all.open == 0 && fewer.open == 0 && as_good {
+                changes = less;
+            }
+        }
+        changes
+    }
+
+    /// What may help against a problem.
+    fn options(&self, problem: &Problem, now: &Judged) -> Vec<Change> {
+        let mut options = match problem {
+            Problem::Refused(flag) => return vec![Change::Flag(flag)],
+            Problem::Model => return vec![Change::LeaveModels],
+            Problem::Slow => return vec![Change::NoTimeout],
+            Problem::Returns(workload) => {
+                let tolerates = tolerations::without_cordon(&self.clusters.before, workload);
+                return Vec::from_iter(tolerates.map(|_| Change::KeepOff(workload.clone())));
+            }
+            Problem::Down(workload, _) => {
+                vec![Change::Scale(workload.clone(), 1), Change::Scale(workload.clone(), 2)]
+            }
+            Problem::Stays { namespace, workload: Some(workload), .. }
+                if workload.kind == "Job" =>
+            {
+                vec![Change::Suspend((namespace.clone(), workload.name.clone()))]
+            }
+            Problem::Stays { namespace, workload, budgets } => {
+                self.against_a_pod_that_stays(namespace, workload.as_ref(), budgets, now)
+            }
+        };
+        options.extend(self.more_room());
+        if matches!(problem, Problem::Stays { .. }) {
+            options.push(Change::LeaveTerminating);
+            options.extend(last::needed_to_go(self.clusters.base, &now.document).map(Change::Last));
+        }
+        options
+    }
+
+    /// The changes that leave more nodes to the replacements.
+    fn more_room(&self) -> Vec<Change> {
+        let several = self.request.nodes.len() > 1 && !self.request.one_by_one;
+        let mut options = Vec::from_iter(several.then_some(Change::OneByOne));
+        let nodes = self.clusters.base.nodes.seen().iter();
+        let cordoned = nodes.filter(|node| node.spec.unschedulable && node.ready());
+        let names = cordoned.map(|node| &node.metadata.name);
+        let others = names.filter(|name| !self.request.nodes.contains(name));
+        options.extend(others.map(|name| Change::Uncordon(name.clone())));
+        options
+    }
+
+    fn against_a_pod_that_stays(
+        &self,
+        namespace: &str,
+        workload: Option<&WorkloadKey>,
+        budgets: &[String],
+        now: &Judged,
+    ) -> Vec<Change> {
+        let rows = now.document.evictions.iter();
+        let alike =
+            || rows.clone().filter(|row| row.namespace == namespace && row.budgets == budgets);
+        // Who waits for somebody's hands, such as to be unsealed, needs those that are left.
+        if alike().any(|row| self.lacks_one_that_waits(row)) {
+            return Vec::new();
+        }
+        let mut options = Vec::new();
+        if let Some(workload) = workload {
+            options.push(Change::Scale(workload.clone(), 1));
+            let over = now.budgets.iter().filter(|budget| {
+                *budget.metadata.namespace == *namespace && budgets.contains(&budget.metadata.name)
+            });
+            let status = over.map(|budget| &budget.status);
+            let lacking = status.map(|status| status.desired_healthy - status.current_healthy + 1);
+            let lacking = lacking.max().filter(|lacking| (2..=LACKING).contains(lacking));
+            options.extend(lacking.map(|lacking| Change::Scale(workload.clone(), lacking)));
+        }
+        let name = |budget: &String| -> Name { (namespace.to_owned(), budget.clone()) };
+        if let [budget] = budgets {
+            if alike().all(|row| self.never_ready(row)) {
+                options.push(Change::EvictUnready(name(budget)));
+            }
+            options.push(Change::Allow(name(budget), 1));
+            let all = alike().filter(|row| row.action != Action::Keep).count();
+            if all > 1 {
+                options.push(Change::Allow(name(budget), i64::try_from(all).unwrap_or(1)));
+            }
+        }
+        options.extend(budgets.iter().map(|budget| Change::Deselect(name(budget))));
+        options
+    }
+
+    /// Whether another pod beside this one is not Ready until somebody has done something.
+    fn lacks_one_that_waits(&self, row: &EvictionRow) -> bool {
+        let base = self.clusters.base;
+        let info = row.pod_in(base).and_then(|pod| operators::of_pod(base, pod));
+        info.filter(|info| info.ready_once().is_some()).is_some_and(|info| {
+            info.others().is_ok_and(|others| others.iter().any(|other| !other.ready()))
+        })
+    }
+
+    /// Whether a pod is not Ready, and not because it has only just started.
+    fn never_ready(&self, row: &EvictionRow) -> bool {
+        const STARTS: i64 = 600;
+        let snapshot = self.clusters.base;
+        let Some(pod) = snapshot.pods.find(&row.namespace, &row.pod) else { return false };
+        let started = pod.status.start_time.get();
+        let age = snapshot.observed_at.zip(started).map(|(now, then)| (now - then).get_seconds());
+        !pod.ready() && age.is_none_or(|age| age > STARTS)
+    }
+
+    /// The drain with these changes; `None` where one of them is impossible.
+    pub fn judge(&mut self, changes: &[Change]) -> Option<Rc<Judged>> {
+        let before = std::mem::replace(&mut self.quick, false);
+        let judged = self.judge_as_now(changes);
+        self.quick = before;
+        judged
+    }
+
+    fn judge_quickly(&mut self, changes: &[Change]) -> Option<Rc<Judged>> {
+        let before = std::mem::replace(&mut self.quick, true);
+        let judged = self.judge_as_now(changes);
+        self.quick = before;
+        judged
+    }
+
+    fn judge_as_now(&mut self, changes: &[Change]) -> Option<Rc<Judged>> {
+        let key = (self.quick, changes.to_vec());
+        if let Some(known) = self.judged.get(&key) {
+            return known.clone();
+        }
+        self.work += match changes.contains(&Change::OneByOne) {
+            // Each node is drained from several clusters.
+            true => WORK / 4,
+            false => self.clusters.base.pods.seen().len().max(LEAST),
+        };
+        let judged = match self.judge_anew(changes, 0, self.quick) {
+            Ok(judged) => Some(Rc::new(judged)),
+            Err(refused) => {
+                self.impossible.extend(refused.into_iter().take(1));
+                None
+            }
+        };
+        self.judged.insert(key, judged.clone());
+        judged
+    }
+
+    /// Whether a workload could run more replicas if a node had room for them.
+    pub fn possible_with_room(&self, change: &Change) -> bool {
+        let Change::Scale(workload, more) = change else { return false };
+        let mut cluster = self.clusters.base.clone();
+        replicas::scale(&mut cluster, &self.clusters.before, workload, *more).is_ok()
+    }
+
+    /// The same where the scheduler puts new pods elsewhere.
+    pub fn holds(&self, changes: &[Change], judged: &Judged, draw: usize) -> bool {
+        self.judge_anew(changes, draw, true)
+            .is_ok_and(|other| !worse(&other.problems, &judged.problems))
+    }
+
+    fn judge_anew(
+        &self,
+        changes: &[Change],
+        draw: usize,
+        quick: bool,
+    ) -> Result<Judged, super::altered::Refused> {
+        // Each cluster with more pods is a copy of all pods, so it must not outlive its judgement.
+        let arena = Arena::new();
+        let mut before = self.clusters.with(changes, draw, &arena)?;
+        let request = self.request_with(changes);
+        let ready = self.ready(&before, changes);
+        let wanted = Wanted { futures: 0, brief: true, quick };
+        let mut first = None;
+        if let Some(change @ Change::Last(workload)) =
+            changes.iter().find(|change| matches!(change, Change::Last(_)))
+        {
+            let refused = |why| vec![(change.clone(), why)];
+            let others =
+                last::all_others(before.snapshot(), &request, workload).map_err(refused)?;
+
+            let document = preflight::judge(&before, self.found, &others, wanted).0;
+            let problems = problem::of(&document, before.snapshot(), &others);
+            let gone = last::without(before.snapshot(), &document).map_err(refused)?;
+            first = Some((problems, document.drain_command.clone()));
+            before = Before::new(arena.alloc(gone));
+        }
+        let document = match request.in_turn() {
+            true => one_by_one::assess(
+                before.snapshot(),
+                &request,
+                Wanted { quick: quick && self.large, ..wanted },
+            ),
+            false => preflight::judge(&before, self.found, &request, wanted).0,
+        };
+        let mut problems = problem::of(&document, before.snapshot(), &request);
+        let back = |(set, more)| problem::of_scaling_back(&document, set, more);
+        let sets = changes.iter().filter_map(Change::scaled_set);
+        problems.downtime.extend(sets.filter_map(back));
+        problems.downtime.extend(quorum::at_risk(&document, self.clusters.base, &request, changes));
+        let first_drain = first.map(|(more, command)| {
+            problems.add(more);
+            command
+        });
+        Ok(Judged {
+            problems,
+            first_drain,
+            document,
+            budgets: before.snapshot().budgets.seen().to_vec(),
+            ready,
+        })
+    }
+
+    /// The workloads that are scaled, and those whose pods waited for a node that is uncordoned.
+    fn ready(&self, before: &Before<'_>, changes: &[Change]) -> Vec<(WorkloadKey, i64)> {
+        let count = |before: &Before<'_>, workload: &WorkloadKey| {
+            let made = before.of_workload(workload);
+            let pods = made.iter().flat_map(|made| &made.pods);
+            i64::try_from(pods.filter(|member| member.ready).count()).unwrap_or(0)
+        };
+        let mut workloads: BTreeSet<WorkloadKey> = BTreeSet::new();
+        for change in changes {
+            match change {
+                Change::Scale(workload, _) => drop(workloads.insert(workload.clone())),
+                Change::Uncordon(_) => {
+                    let base = self.clusters.base;
+                    let waiting = base.pods.seen().filter(|pod| pod.node().is_none());
+                    workloads.extend(waiting.filter_map(|pod| workloads::key(base, pod)));
+                }
+                _ => {}
+            }
+        }
+        let known = workloads.into_iter().map(|workload| (count(before, &workload), workload));
+        let more =
+            known.filter(|(ready, workload)| *ready > count(&self.clusters.before, workload));
+        more.map(|(ready, workload)| (workload, ready)).collect()
+    }
+
+    /// The drain with the flags that are among the changes.
+    pub fn request_with(&self, changes: &[Change]) -> Request {
+        let mut request = self.request.clone();
+        for change in changes {
+            match change {
+                Change::Flag(flag) => {
+                    match *flag {
+                        "--force" => request.flags.force = true,
+                        "--delete-emptydir-data" => request.flags.delete_emptydir_data = true,
+                        _ => request.flags.ignore_daemonsets = true,
+                    }
+                    request.flag_words.push((*flag).to_owned());
+                }
+                Change::OneByOne => request.one_by_one = true,
+                Change::NoTimeout => {
+                    request.flags.timeout = None;
+                    request.flag_words.retain(|word| !word.starts_with("--timeout"));
+                }
+                Change::LeaveModels => leave_models(&mut request),
+                Change::LeaveTerminating => {
+                    request.flags.skip_wait_for_delete_timeout = LONG_ENDED;
+                    let flag = format!("--skip-wait-for-delete-timeout={LONG_ENDED}");
+                    request.flag_words.push(flag);
+                }
+                _ => {}
+            }
+        }
+        request
+    }
+}
+
+/// Seconds after its grace period from which a pod that is still there has surely been stopped, or
+/// never will be.
+const LONG_ENDED: i64 = 60;
+
+/// Has the drain pass over the pods that GPUStack makes: their own `--force` is not needed then.
+fn leave_models(request: &mut Request) {
+    const FLAG: &str = "--pod-selector=";
+    let words = &mut request.flag_words;
+    let own = words.iter().find_map(|word| word.strip_prefix(FLAG)).map(str::to_owned);
+    let selector = own.map_or_else(
+        || models::ALL_OTHERS.to_owned(),
+        |own| format!("{own},{}", models::ALL_OTHERS),
+    );
+    words.retain(|word| !word.starts_with(FLAG));
+    words.push(format!("{FLAG}{selector}"));
+    request.flags.pod_selector = selectors::parse(&selector).ok();
+}
+
+fn score(changes: &[Change], problems: &Problems, goal: Goal) -> Score {
+    let down = problems.down();
+    // More replicas that push others out are none.
+    let cost = changes.iter().map(Change::cost).sum::<usize>() + 2 * problems.pending;
+    match goal {
+        Goal::NothingDown => (problems.open, down, cost),
+        Goal::Finishes => (problems.open, (cost, down.0, down.1), down.2),
+    }
+}
+
+fn worse(one: &Problems, other: &Problems) -> bool {
+    (one.open, one.down()) > (other.open, other.down())
+}

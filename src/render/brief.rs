@@ -1,0 +1,162 @@
+//! A page in few words, for readers who pay for each: the answer first, then as much of the rest as
+//! there is room for.
+
+use crate::document::finding::Severity;
+use crate::text::harmless;
+
+use crate::document::words::sentence;
+use crate::render::page::{Block, Headline, Item, Page, Prose, Section};
+use crate::render::style::Tint;
+use crate::render::table::{NONE, Row, Table};
+
+/// Details of one kind that are named before they are counted.
+const NAMED: usize = 3;
+
+/// The page in up to so many words, and where the rest is if something is left out.
+pub fn text(page: &Page, words: usize, rest: &str) -> String {
+    let rest = format!("There is more, and all commands: {rest}");
+    let room = words.saturating_sub(count(&rest));
+    let (mut kept, mut used, mut whole) = (Vec::new(), 0, true);
+    for section in &page.sections {
+        let lines = section_lines(section);
+        // Half of the commands would do half of it.
+        let parts = match section.blocks.iter().any(|block| matches!(block, Block::Command { .. }))
+        {
+            true => vec![lines],
+            false => lines.into_iter().map(|line| vec![line]).collect(),
+        };
+        for part in parts {
+            let more: usize = part.iter().map(|line| count(line)).sum();
+            if used + more > room {
+                whole = false;
+                break;
+            }
+            used += more;
+            kept.extend(part);
+        }
+    }
+    kept.extend((!whole).then_some(rest));
+    kept.iter().map(|line| harmless(line, false)).collect::<Vec<_>>().join("\n")
+}
+
+/// The lines of a section; of many details in a row the first ones.
+fn section_lines(section: &Section) -> Vec<String> {
+    let is_detail = |block: &Block| matches!(block, Block::Prose(prose) if prose.depth > 0);
+    let blocks: Vec<&Block> = section.blocks.iter().flat_map(Block::parts).collect();
+    let mut all = Vec::new();
+    for group in blocks.chunk_by(|one, next| is_detail(one) && is_detail(next)) {
+        let shown = if group.len() > NAMED + 1 { NAMED } else { group.len() };
+        all.extend(group[..shown].iter().flat_map(|block| lines(block)));
+        if group.len() > shown {
+            all.push(format!("and {} more", group.len() - shown));
+        }
+    }
+    all
+}
+
+fn count(line: &str) -> usize {
+    line.split_whitespace().count()
+}
+
+fn lines(block: &Block) -> Vec<String> {
+    match block {
+        Block::Headline(headline) => self::headline(headline),
+        Block::Findings(items) => {
+            let counts = |item: &&Item| item.severity > Severity::Info && !item.accepted;
+            items.iter().filter(counts).filter_map(finding).collect()
+        }
+        Block::Table(table) => rows(table),
+        Block::Prose(prose) => vec![labelled(prose)],
+        Block::Command { label, command } if label.is_empty() => vec![command.clone()],
+        Block::Command { label, command } => vec![format!("{label}: {command}")],
+        Block::Manual(text) => text.lines().map(str::to_owned).collect(),
+        Block::Task(_) | Block::Ticket(_) | Block::Loads(_) => Vec::new(),
+    }
+}
+
+fn headline(headline: &Headline) -> Vec<String> {
+    let first = format!("{}: {}", headline.word(), headline.text);
+    std::iter::once(first).chain(headline.notes.iter().map(labelled)).collect()
+}
+
+fn labelled(prose: &Prose) -> String {
+    match prose.label.as_str() {
+        "" => prose.text.clone(),
+        label => format!("{label}: {}", prose.text),
+    }
+}
+
+/// What happens and its fix; nothing where both are said elsewhere.
+fn finding(item: &Item) -> Option<String> {
+    let remedy = &item.remedy;
+    if item.message.is_empty() && remedy.text.is_empty() {
+        return None;
+    }
+    let what = if item.message.is_empty() { String::new() } else { format!(": {}", item.message) };
+    let mut text = sentence(&format!("- {} {}{what}", item.severity.as_str(), item.subject));
+    if !remedy.text.is_empty() {
+        text.push_str(&format!(" Fix: {}", remedy.text));
+        text.extend(remedy.command.iter().map(|command| format!(" {command}")));
+    }
+    Some(text)
+}
+
+/// A line for each row, without what is empty in it. A row that begins with a good mark says only
+/// that all is well.
+fn rows(table: &Table) -> Vec<String> {
+    let good = |row: &&Row| row.cells.first().is_some_and(|cell| cell.tint == Some(Tint::Good));
+    let row = |row: &Row| {
+        let cells = table.headers().iter().zip(&row.cells).enumerate();
+        let told = cells.filter(|(_, (_, cell))| cell.text != NONE && cell.text != "-");
+        let told = told.map(|(index, (header, cell))| match index {
+            0 if cell.text.parse::<usize>().is_err() => cell.text.clone(),
+            _ => format!("{} {}", header.to_lowercase(), cell.text),
+        });
+        let told: Vec<String> = told.collect();
+        let below = row.below.iter().filter(|_| !row.like_next).map(|text| format!(" ({text})"));
+        format!("- {}{}", told.join(", "), below.collect::<String>())
+    };
+    table.rows().iter().filter(|row| !good(row)).map(row).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::render::documents;
+    use crate::render::page::Report;
+
+    #[test]
+    fn the_answer_comes_first_and_the_limit_holds() {
+        for (name, document) in documents::all() {
+            let page = document.page(false);
+            let word = page.headline().unwrap().word();
+            for words in [60, 120, 300] {
+                let text = text(&page, words, "kubectl gpustack-ha");
+                assert!(text.starts_with(&word), "{name}: {text}");
+                assert!(text.split_whitespace().count() <= words, "{name}: {text}");
+            }
+        }
+    }
+
+    #[test]
+    fn commands_are_all_there_or_none() {
+        let command = |name: &str| Block::Command {
+            label: String::new(),
+            command: format!("kubectl {name} node"),
+        };
+        let mut page = Page::new("");
+        page.section("", [Prose::text("one two").into()]);
+        page.section("", [command("cordon"), command("drain"), command("uncordon")]);
+        page.section("", [Prose::text("last").into()]);
+        let rest = "There is more, and all commands: x";
+        assert_eq!(text(&page, 17, "x"), format!("one two\nlast\n{rest}"));
+        assert_eq!(text(&page, 20, "x").matches("kubectl").count(), 3);
+    }
+
+    #[test]
+    fn many_details_are_counted() {
+        let mut page = Page::new("");
+        page.section("", (0..6).map(|index| Prose::text(index.to_string()).deeper(1).into()));
+        assert_eq!(text(&page, 99, ""), "0\n1\n2\nand 3 more");
+    }
+}

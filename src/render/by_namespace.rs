@@ -1,0 +1,141 @@
+//! `--by-namespace`: what a drain means for each team, in a paragraph that can be sent to it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, Severity};
+
+use crate::document::preflight::{DrainPreflight, EvictionRow, ServedKind, Until, WorkloadLoss};
+use crate::document::words::{self, NAMED, counted, sentence, some_of};
+use crate::render::page::{Block, Headline, Page, Prose, Report};
+
+/// Findings about what is not done, or begins again.
+const OVER: [Code; 4] =
+    [Code::JobInterrupted, Code::UnmanagedPod, Code::OrphanedPod, Code::AutoscalerMarkIgnored];
+
+/// Workloads that a paragraph names before it counts.
+const WORKLOADS: usize = 8;
+
+/// The page for those whose pods are concerned.
+pub fn page(doc: &DrainPreflight) -> Page {
+    let whole = doc.page(false);
+    let mut page = Page::new(format!("{}, by namespace", whole.title));
+    // What the operator has to do is not for the teams.
+    let answer = whole.headline().map(|answer| Headline { notes: Vec::new(), ..answer.clone() });
+    page.section("", answer.map(Block::from));
+    let mut rows: BTreeMap<&str, Vec<&EvictionRow>> = BTreeMap::new();
+    for row in doc.gone() {
+        rows.entry(&row.namespace).or_default().push(row);
+    }
+    let findings = doc.findings.iter().filter_map(|finding| finding.object.namespace.as_deref());
+    let all: BTreeSet<&str> = rows.keys().copied().chain(findings).collect();
+    let mut told: Vec<Prose> = way_out(doc).into_iter().chain(everybody(doc)).collect();
+    let mut quiet = Vec::new();
+    for namespace in all {
+        let moved = rows.get(namespace).map_or(0, Vec::len);
+        match paragraph(doc, namespace) {
+            text if !text.is_empty() => told.push(Prose::labelled(namespace, text)),
+            _ if moved > 0 => quiet.push(namespace.to_owned()),
+            _ => {}
+        }
+    }
+    if !quiet.is_empty() {
+        let pods = "Pods restart on other nodes, and nothing pauses";
+        told.push(Prose::labelled(quiet.join(", "), sentence(pods)));
+    }
+    page.section("Namespaces", told.into_iter().map(Block::from));
+    page.not_assessed(&doc.not_assessed);
+    page.assumed(&doc.header.assumed);
+    page
+}
+
+/// What the rest says nothing of: that there is a better way.
+fn way_out(doc: &DrainPreflight) -> Option<Prose> {
+    let way = doc.ways.first().filter(|way| !way.before.is_empty())?;
+    let down = crate::render::ways::result(way);
+    let command = format!("drain-preflight {}", doc.nodes.join(" "));
+    Some(Prose::text(format!("With the way out that {command} prints, {down} Without it:")))
+}
+
+/// What the API server does not do meanwhile, whoever asks.
+fn everybody(doc: &DrainPreflight) -> Vec<Prose> {
+    let calls = doc.unserved.iter().filter(|row| {
+        row.what != ServedKind::Service && row.until != Until::Already && !row.blast.is_empty()
+    });
+    let mut rejected: BTreeMap<Until, Vec<String>> = BTreeMap::new();
+    for row in calls {
+        let all = rejected.entry(row.until).or_default();
+        all.extend(
+            row.blast.iter().filter(|what| !all.contains(what)).cloned().collect::<Vec<_>>(),
+        );
+    }
+    let text = rejected.into_iter().rev().map(|(until, what)| {
+        let until = match until {
+            Until::ReplacementReady => "until a replacement is Ready".to_owned(),
+            _ => uncordon(doc),
+        };
+        format!("The API server rejects some requests {until}: {}.", some_of(&what, NAMED))
+    });
+    let text = text.collect::<Vec<_>>().join(" ");
+    Vec::from_iter((!text.is_empty()).then(|| Prose::labelled("All namespaces", text)))
+}
+
+/// What pauses in a namespace and until when, what starts over, and which budget is in the way.
+fn paragraph(doc: &DrainPreflight, namespace: &str) -> String {
+    let losses = doc.losses.iter().filter(|loss| loss.namespace == namespace);
+    let (paused, fewer): (Vec<&WorkloadLoss>, Vec<&WorkloadLoss>) =
+        losses.partition(|loss| loss.lowest == 0);
+    let mut text = Vec::new();
+    let mut add = |losses: Vec<&WorkloadLoss>, [one, several]: [String; 2]| {
+        let names: Vec<String> = losses.iter().map(|loss| loss.name.clone()).collect();
+        if !names.is_empty() {
+            let what = if names.len() == 1 { one } else { several };
+            text.push(format!("{} {what}.", some_of(&names, WORKLOADS)));
+        }
+    };
+    let (short, long): (Vec<_>, Vec<_>) = paused.into_iter().partition(|loss| loss.after.least > 0);
+    let (certain, perhaps): (Vec<_>, Vec<_>) =
+        long.into_iter().partition(|loss| loss.after.most == 0);
+    let stops: Vec<String> = short
+        .iter()
+        .filter_map(|loss| Some(format!("{}: {}", loss.name, sentence(loss.stops?))))
+        .collect();
+    let long = |verb: &str| format!("{verb} no Ready pod, {}", uncordon(doc));
+    add(certain, ["has", "have"].map(long));
+    add(perhaps, ["may have", "may have"].map(long));
+    add(
+        short,
+        [
+            "has no Ready pod from its eviction until its replacement is Ready".to_owned(),
+            "have no Ready pod from their eviction until their replacements are Ready".to_owned(),
+        ],
+    );
+    text.extend(stops);
+    text.extend(fewer.into_iter().map(|loss| {
+        let may = if loss.after.most >= loss.before { "may run" } else { "runs" };
+        let (left, all) = (loss.after.least, loss.before);
+        format!("{} {may} {left} of {all} replicas, {}.", loss.name, uncordon(doc))
+    }));
+    let here = |finding: &&Finding| finding.object.namespace.as_deref() == Some(namespace);
+    for finding in doc.findings.iter().filter(here) {
+        let blocks =
+            finding.object.kind == "PodDisruptionBudget" && finding.severity > Severity::Info;
+        if OVER.contains(&finding.code) {
+            text.push(sentence(&finding.message));
+        } else if blocks {
+            let command = finding.remedy.command.iter().map(|command| format!(": {command}"));
+            let fix = format!("{}{}", finding.remedy.alone(), command.collect::<String>());
+            text.push(format!("{} To do: {}", sentence(&finding.message), sentence(&fix)));
+        }
+    }
+    let models = doc.models.iter().filter(|model| model.namespace == namespace && model.loads > 0);
+    text.extend(models.map(|model| {
+        format!("Model {} is loaded again: {}.", model.model, counted(model.loads, "time"))
+    }));
+    text.join(" ")
+}
+
+fn uncordon(doc: &DrainPreflight) -> String {
+    let verb = if doc.nodes.len() == 1 { "is" } else { "are" };
+    format!("at least until {} {verb} uncordoned", words::nodes(&doc.nodes))
+}

@@ -1,0 +1,440 @@
+//! `drain-plan`: the document, and how a person reads it.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, Helps, NotAssessed, ObjectRef, Remedy, Verdict};
+
+use crate::document::preflight::{Header, Span, Way};
+use crate::document::words::{
+    NAMED, agreeing, counted, counts, sentence, sentences, some_in_words, some_of,
+};
+use crate::render::page::{self, Block, Headline, Page, Prose, RESULT, Report, TO_DO};
+use crate::render::run::OtherDrainer;
+use crate::render::style::Tint;
+use crate::render::table::{Cell, Table};
+use crate::render::ways;
+
+/// What `drain-plan` prints.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct DrainPlan {
+    #[serde(flatten)]
+    pub header: Header,
+    /// The worst of the steps; `unsafe` where a node never drains.
+    pub verdict: Verdict,
+    /// Flags of each drain.
+    pub flags: Vec<String>,
+    /// kubectl, and the flags by which it reaches the cluster, each quoted where it needs it.
+    #[serde(skip)]
+    pub kubectl: Vec<String>,
+    /// The steps, in order.
+    pub steps: Vec<PlanStep>,
+    /// Nodes that do not drain, whatever the order.
+    pub blocked: Vec<BlockedNode>,
+    /// Nodes that were tried in one step, and do more harm there than one after the other.
+    pub never_together: Vec<Apart>,
+    /// How often leaders move.
+    pub leader_moves: AtMost,
+    /// How often pods move.
+    pub pod_moves: Moves,
+    /// The nodes at the time of reading.
+    pub baseline: Vec<Baseline>,
+    /// Findings of the steps, worst first, without those that are info.
+    pub findings: Vec<Finding>,
+    pub not_assessed: Vec<NotAssessed>,
+    /// What those who mostly drain these nodes would do.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub other_drainers: Vec<OtherDrainer>,
+}
+
+/// Nodes that are out at the same time.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct PlanStep {
+    /// From 1.
+    pub number: usize,
+    pub nodes: Vec<String>,
+    /// Verdict of their drain, from the cluster as the step before leaves it.
+    pub verdict: Verdict,
+    /// Pods that are evicted.
+    pub evictions: usize,
+    /// Those of them that had not ended before: only they move.
+    #[serde(skip)]
+    pub moves: usize,
+    /// How many of them find no node until the uncordon.
+    pub pending_pods: Span,
+    /// Leases whose leader moves.
+    pub leaders: Vec<String>,
+    /// What has to be before the next step.
+    pub wait_for: Vec<Back>,
+    /// Models of GPUStack's that its nodes serve.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub models: Vec<String>,
+    /// How often models are loaded because of the drain and a reboot after it.
+    #[serde(skip_serializing_if = "is_none")]
+    pub model_loads: usize,
+    /// Whether the API does not answer while these nodes restart.
+    pub api_away: bool,
+    /// The command lines: drain, and uncordon after the work.
+    pub commands: Vec<String>,
+    /// Those that wait until what was evicted is Ready again.
+    pub waits: Vec<String>,
+    /// Whether the other members of etcd have to be asked before.
+    #[serde(skip)]
+    pub asks_members: bool,
+}
+
+/// Whether there is nothing to tell.
+fn is_none(count: &usize) -> bool {
+    *count == 0
+}
+
+/// A workload that has to have its replicas again.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Back {
+    /// Workload.
+    pub object: ObjectRef,
+    /// How many of its pods were Ready before.
+    pub ready: i64,
+}
+
+/// A node that does not drain.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct BlockedNode {
+    pub node: String,
+    /// Code of the finding that says why.
+    pub code: Option<Code>,
+    /// What stands in the way.
+    pub object: Option<ObjectRef>,
+    pub why: String,
+    /// What else stops its drain, and why.
+    #[serde(skip)]
+    pub others: BTreeMap<ObjectRef, String>,
+    /// What to do.
+    pub remedy: Remedy,
+    /// The commands with which it drains; empty where another node's have the same effect.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub ways: Vec<Way>,
+}
+
+impl BlockedNode {
+    /// Whether the same objects block both, so that the same changes let both drain.
+    pub fn blocked_like(&self, other: &Self) -> bool {
+        self.object == other.object && self.others.keys().eq(other.others.keys())
+    }
+}
+
+/// Nodes that are kept apart.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Apart {
+    pub nodes: Vec<String>,
+    pub why: String,
+}
+
+/// A bound.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct AtMost {
+    pub at_most: usize,
+}
+
+/// Two bounds.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Moves {
+    pub at_least: usize,
+    /// At most: each time to a node whose turn is still to come.
+    pub at_most: usize,
+}
+
+/// A node at the time of reading, by which is told what has been done since.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Baseline {
+    pub node: String,
+    /// Changes with each start of the machine; empty where it was not told.
+    #[serde(rename = "bootID")]
+    pub boot_id: String,
+    pub kubelet_version: String,
+    pub cordoned: bool,
+    /// Whether its kubelet did not answer.
+    #[serde(skip)]
+    pub silent: bool,
+    /// Tells it from a node of this name in another cluster; empty where it was not read.
+    #[serde(skip)]
+    pub uid: String,
+}
+
+/// So many groups of nodes that must not be drained together are told.
+const APART: usize = 5;
+
+impl Report for DrainPlan {
+    fn page(&self, wide: bool) -> Page {
+        let mut page = Page::new("Drain plan");
+        let headline = headline(self);
+        let said = headline.text.clone();
+        page.section("", [headline.into()]);
+        page.section("Steps", [steps(self).into()]);
+        let tasks =
+            self.steps.iter().flat_map(|step| {
+                let notes: String = notes(self, step, step.wait_for.len())
+                    .iter()
+                    .map(|note| format!("; {note}"))
+                    .collect();
+                let text = format!(
+                    "Step {}: drain {}, do the work, uncordon{notes}",
+                    step.number,
+                    step.nodes.join(" and ")
+                );
+                let commands = step.commands.iter().chain(&step.waits).map(|command| {
+                    Block::Command { label: String::new(), command: command.clone() }
+                });
+                std::iter::once(Block::Task(text)).chain(commands.collect::<Vec<_>>())
+            });
+        page.section("To tick", [Block::Ticket(tasks.collect())]);
+        page.section("Blocked", [blocked(&self.blocked).into()]);
+        page.section("Fixes", fixes(&self.blocked));
+        for node in &self.blocked {
+            page.section(
+                "",
+                node.ways.first().map(|way| way_out(&node.node, way)).unwrap_or_default(),
+            );
+        }
+        let shown = if wide { self.never_together.len() } else { APART };
+        let more = self.never_together.len().saturating_sub(shown);
+        let more = (more > 0).then(|| format!("{more} more groups: -o wide shows each."));
+        let apart = self.never_together.iter().take(shown).map(|apart| {
+            let nodes = if wide { apart.nodes.join(" ") } else { some_of(&apart.nodes, 2 * NAMED) };
+            Block::from(Prose::labelled("Not together", format!("{nodes}: {}", apart.why)))
+        });
+        let more = more.map(|more| Prose::labelled("Not together", more).into());
+        page.section("Not together", apart.chain(more));
+        let bad = |finding: &&Finding| {
+            wide || !self.blocked.iter().any(|node| {
+                node.object.as_ref() == Some(&finding.object)
+                    || finding.node.as_ref() == Some(&node.node)
+            })
+        };
+        let mut findings = Vec::from_iter(self.findings.iter().filter(bad).cloned());
+        // Each step ends with its uncordon anyway.
+        for remedy in findings.iter_mut().map(|finding| &mut finding.remedy) {
+            if remedy.helps == Helps::After
+                && remedy.command.is_some()
+                && let Some(instead) = remedy.instead.take()
+            {
+                *remedy = Remedy::new(instead);
+            }
+        }
+        page.findings(&findings, &said, wide);
+        let unread =
+            Finding::deciding(&self.findings).filter(|worst| worst.code == Code::NotAssessed);
+        if let Some(unread) = unread.filter(|_| !wide && self.blocked.is_empty()) {
+            page.fix_on_top(&unread.remedy);
+        }
+        page.not_assessed(&self.not_assessed);
+        page.assumed(&self.header.assumed);
+        page
+    }
+
+    /// The nodes, in the order of their steps.
+    fn names(&self) -> Vec<String> {
+        let nodes = self.steps.iter().flat_map(|step| &step.nodes);
+        nodes.map(|node| format!("node/{node}")).collect()
+    }
+
+    fn findings(&self) -> Option<&[Finding]> {
+        Some(&self.findings)
+    }
+
+    fn script(&self) -> Option<String> {
+        Some(crate::render::plan_script::script(self))
+    }
+}
+
+fn blocked(nodes: &[BlockedNode]) -> Table {
+    let mut table = Table::new(&["BLOCKED", "WHY"], 1);
+    for (place, node) in nodes.iter().enumerate() {
+        let (name, earlier) = (Cell::new(&node.node).tinted(Some(Tint::Bad)), &nodes[..place]);
+        if let Some(same) =
+            earlier.iter().find(|other| other.why == node.why && other.blocked_like(node))
+        {
+            table.push(vec![name, Cell::new(format!("the same as {}", same.node))], Vec::new());
+            continue;
+        }
+        let mut notes =
+            Vec::from_iter(node.others.values().take(NAMED).map(|why| format!("also: {why}")));
+        // The fix of the first is what to do.
+        if place > 0 && earlier.iter().all(|other| other.remedy != node.remedy) {
+            let result = node.ways.first().map(|way| format!(" {RESULT}: {}", ways::result(way)));
+            notes.push(format!("fix: {}{}", node.remedy.to_do(), result.unwrap_or_default()));
+        }
+        table.push(vec![name, Cell::new(why_blocked(node, nodes))], notes);
+    }
+    table
+}
+
+/// With the namespace, if an object of the same name in another one blocks a node, too.
+fn why_blocked(node: &BlockedNode, all: &[BlockedNode]) -> String {
+    let Some(ObjectRef { name, namespace: Some(namespace), .. }) = &node.object else {
+        return node.why.clone();
+    };
+    let mut objects = all.iter().filter_map(|other| other.object.as_ref());
+    match objects.any(|other| other.name == *name && other.namespace.as_ref() != Some(namespace)) {
+        true => format!("in {namespace}, {}", node.why),
+        false => node.why.clone(),
+    }
+}
+
+/// The commands for nodes that have no way out in the plan.
+fn fixes(nodes: &[BlockedNode]) -> Vec<Block> {
+    let mut commands: BTreeMap<&String, Vec<String>> = BTreeMap::new();
+    for node in nodes {
+        if let Some(command) = &node.remedy.command {
+            commands.entry(command).or_default().push(node.node.clone());
+        }
+    }
+    let mut blocks = Vec::from_iter(commands.into_iter().map(|(command, nodes)| Block::Command {
+        label: format!("For {}", some_of(&nodes, NAMED)),
+        command: command.clone(),
+    }));
+    if !blocks.is_empty() && nodes.iter().any(|node| !node.ways.is_empty()) {
+        let more = "That may not be enough. `drain-preflight NODE` looks for all commands, and those that undo them.";
+        blocks.push(Prose::text(more).into());
+    }
+    blocks
+}
+
+fn way_out(node: &str, way: &Way) -> Vec<Block> {
+    let mut blocks = vec![Prose::text(format!("To drain {node}:")).into()];
+
+    blocks.extend(way.before.iter().chain([&way.drain_command]).map(ways::command));
+    if !way.after.is_empty() {
+        blocks.push(Prose::text(format!("After the work on {node}:")).into());
+    }
+    blocks.extend(way.after.iter().map(ways::command));
+    blocks.extend(ways::permanent(way));
+    blocks
+}
+
+fn headline(doc: &DrainPlan) -> Headline {
+    let planned: usize = doc.steps.iter().map(|step| step.nodes.len()).sum();
+    let all = planned + doc.blocked.len();
+    let blocked: Vec<String> = doc.blocked.iter().map(|node| node.node.clone()).collect();
+    let steps = counted(doc.steps.len(), "step");
+    let drain = agreeing(planned, "drains", "drain");
+    let mut said = vec![match blocked.as_slice() {
+        [] => format!("{} {drain} in {steps}", counted(all, "node")),
+        _ if planned == 0 => "No node can be drained now".to_owned(),
+        some => format!(
+            "{} cannot be drained now. {planned} of {all} nodes {drain} in {steps}",
+            some_in_words(some, NAMED)
+        ),
+    }];
+    // As the columns count them.
+    let evictions: usize = doc.steps.iter().map(|step| step.evictions).sum();
+    let leaders: usize = doc.steps.iter().map(|step| step.leaders.len()).sum();
+    let loads: usize = doc.steps.iter().map(|step| step.model_loads).sum();
+    let totals =
+        counts(&[(evictions, "eviction"), (leaders, "leader change"), (loads, "model load")]);
+    said[0].extend(totals.map(|totals| format!(", with {totals}")));
+    let worst = Finding::deciding(&doc.findings).filter(|_| blocked.is_empty());
+    said.extend(match &doc.header.provided {
+        Some(provided) => Some(format!("This holds {}", provided.clause())),
+        None => worst.map(|worst| format!("But {}", worst.message)),
+    });
+    let result = doc.blocked.first().and_then(|node| node.ways.first()).map(ways::result);
+    let unread = doc.findings.iter().find(|finding| finding.code == Code::NotAssessed);
+    let todo = match doc.blocked.first() {
+        Some(node) => node.remedy.to_do(),
+        None if doc.steps.iter().any(|step| step.verdict == Verdict::Unsafe) => {
+            "fix the unsafe steps first (below). The script from -o sh stops before them".to_owned()
+        }
+        None if doc.verdict == Verdict::Unknown => unread.map_or_else(
+            || "see what was not checked".to_owned(),
+            |finding| finding.remedy.to_do(),
+        ),
+        None => "follow the steps below, and wait after each until the evicted pods are Ready. \
+            -o sh prints a script that does that"
+            .to_owned(),
+    };
+    Headline {
+        verdict: doc.verdict,
+        accepted: crate::render::accepted::accepted(&doc.findings).next().is_some(),
+        text: sentences(&said),
+        notes: std::iter::once(Prose::labelled(TO_DO, sentence(&todo)))
+            .chain(result.map(|result| Prose::labelled(RESULT, result)))
+            .chain(page::origin(&doc.header, false).map(Prose::text))
+            .chain(OtherDrainer::notes(&doc.other_drainers))
+            .collect(),
+    }
+}
+
+fn steps(doc: &DrainPlan) -> Table {
+    let mut table = Table::new(&["STEP", "NODES", "VERDICT", "EVICTED", "PENDING", "LEADERS"], 5);
+    for step in &doc.steps {
+        table.push(
+            vec![
+                Cell::new(step.number.to_string()),
+                Cell::new(step.nodes.join(" ")),
+                Cell::new(step.verdict.as_str()).tinted(Some(Tint::of(step.verdict, false))),
+                Cell::new(step.evictions.to_string()),
+                Cell::new(step.pending_pods.to_string()),
+                Cell::new(step.leaders.len().to_string()),
+            ],
+            notes(doc, step, NAMED),
+        );
+    }
+    table
+}
+
+/// What else is to be known of a step.
+fn notes(doc: &DrainPlan, step: &PlanStep, named: usize) -> Vec<String> {
+    let those = |is: &dyn Fn(&Baseline) -> bool| -> Vec<String> {
+        let is_one =
+            |node: &&String| doc.baseline.iter().any(|known| is(known) && known.node == **node);
+        step.nodes.iter().filter(is_one).cloned().collect()
+    };
+    let cordoned = those(&|known| known.cordoned);
+    let silent = those(&|known| known.silent);
+    let away = step
+        .api_away
+        .then(|| format!("the API is down while {} restarts", step.nodes.join(" or ")));
+    let before = (!cordoned.is_empty()).then(|| {
+        let names = some_of(&cordoned, named);
+        format!(
+            "{names} was already cordoned: find out why. After its uncordon, wait for pods \
+            that were Pending"
+        )
+    });
+    let down = (!silent.is_empty())
+        .then(|| format!("{} is not Ready: find out why first", some_of(&silent, named)));
+    let loaded = (!step.models.is_empty()).then(|| {
+        let models = some_of(&step.models, named);
+        format!("then wait until GPUStack says that {models} is running again: Ready is too early")
+    });
+    let etcd =
+        step.asks_members.then(|| "first check that the other etcd members are up".to_owned());
+    away.into_iter()
+        .chain(etcd)
+        .chain(before)
+        .chain(down)
+        .chain(waits(step, named))
+        .chain(loaded)
+        .collect()
+}
+
+/// What has to be Ready before the next step.
+fn waits(step: &PlanStep, named: usize) -> Option<String> {
+    let workloads: Vec<String> = step
+        .wait_for
+        .iter()
+        .map(|back| format!("{} ({} Ready)", back.object.name, back.ready))
+        .collect();
+    (!workloads.is_empty()).then(|| format!("then wait for {}", some_of(&workloads, named)))
+}

@@ -1,0 +1,173 @@
+//! `failover-drill`: the document at its end, and how a person reads it.
+
+use serde::Serialize;
+
+use crate::document::finding::Verdict;
+
+use crate::document::preflight::Header;
+use crate::document::words::{counted, sentence};
+use crate::render::page::{Block, Headline, Page, Prose, Report, TO_DO};
+use crate::render::style::Tint;
+use crate::render::table::{Cell, Table};
+
+/// Seconds by which a measured time may be too long: leaders renew their lease every two.
+const LOOKS: f64 = 2.0;
+
+/// What `failover-drill` prints.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct DrillReport {
+    #[serde(flatten)]
+    pub header: Header,
+    /// Node of the leader, which was drained.
+    pub node: String,
+    /// Lease, `namespace/name`.
+    pub lease: String,
+    /// Holder before.
+    pub from: String,
+    /// Holder after; `null` where there was none in time.
+    pub to: Option<String>,
+    /// Whether the leader emptied the lease when it ended.
+    pub released: bool,
+    pub without_leader_seconds: Option<f64>,
+    /// Seconds from the start of the drain to the new leader.
+    pub since_drain_seconds: Option<f64>,
+    /// What the preflight said of the time without a leader, in seconds.
+    pub foretold_seconds: Option<[u32; 2]>,
+    /// What was asked meanwhile.
+    pub probes: Vec<ProbeResult>,
+    /// Whether the node takes pods again.
+    pub uncordoned: bool,
+    /// `passed`, `failed`, `aborted`, `declined` or `refused`.
+    pub outcome: DrillOutcome,
+    /// Why it did not pass; `null` where it did.
+    pub because: Option<String>,
+    /// What to do where it was refused, and the command for it.
+    #[serde(skip)]
+    pub way_on: Option<(String, String)>,
+    /// The command line that uncordons the node.
+    pub undo_command: String,
+}
+
+/// How a drill ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum DrillOutcome {
+    /// Another replica took over in time, and everything was answered.
+    Passed,
+    /// It was too slow, or something was not answered.
+    Failed,
+    /// It was broken off.
+    Aborted,
+    /// The answer was no.
+    Declined,
+    /// Something spoke against it before.
+    Refused,
+}
+
+/// Something that was asked again and again.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct ProbeResult {
+    pub name: String,
+    /// `kept` or `new`: whether all requests went over one connection.
+    pub connection: &'static str,
+    pub requests: usize,
+    /// Those without a good answer.
+    pub failed: usize,
+    /// From the last good answer before to the first after, in seconds.
+    pub longest_gap_seconds: f64,
+}
+
+impl DrillReport {
+    /// What is to be known beside the answer.
+    fn notes(&self) -> Vec<Prose> {
+        let to = self.to.as_deref().unwrap_or("no other replica");
+        let mut notes = vec![Prose::text(format!("lease {}: {} -> {to}", self.lease, self.from))];
+        if let Some([least, most]) = self.foretold_seconds {
+            let predicted = format!("{least} to {most} s without a leader");
+            let late = self.without_leader_seconds.is_some_and(|gap| gap > f64::from(most) + LOOKS);
+            let text = match (late, self.released) {
+                (false, _) => predicted,
+                (true, true) => format!("{predicted}. It took longer"),
+                (true, false) => format!(
+                    "{predicted}. It took longer, as the old leader ended without releasing \
+                        the lease"
+                ),
+            };
+            notes.push(Prose::labelled("Predicted", sentence(&text)));
+        }
+        if let Some((what, _)) = &self.way_on {
+            notes.push(Prose::labelled(TO_DO, format!("{what}:")));
+        }
+        notes
+    }
+
+    /// Whether the node was left cordoned.
+    fn left(&self) -> bool {
+        !self.uncordoned && !matches!(self.outcome, DrillOutcome::Declined | DrillOutcome::Refused)
+    }
+}
+
+impl Report for DrillReport {
+    fn page(&self, _wide: bool) -> Page {
+        let mut page = Page::new("Failover drill");
+        let because = self.because.as_deref().unwrap_or("no new leader was seen");
+        let (verdict, text) = match (self.outcome, self.without_leader_seconds) {
+            (DrillOutcome::Declined, _) => {
+                let text = sentence(&format!("Nothing was changed: {because}"));
+                page.section("", [Prose::text(text).into()]);
+                return page;
+            }
+            (DrillOutcome::Passed, Some(gap)) => {
+                let asked: usize = self.probes.iter().map(|probe| probe.requests).sum();
+                let requests = counted(asked, "request");
+                let text =
+                    format!("PASSED: a new leader after {gap:.0} s; {requests} were answered.");
+                (Verdict::Safe, text)
+            }
+            (DrillOutcome::Refused, _) => {
+                (Verdict::Unsafe, sentence(&format!("No drill, nothing was changed: {because}")))
+            }
+            _ => (Verdict::Unsafe, sentence(&format!("NOT PASSED: {because}"))),
+        };
+        let notes = self.notes();
+        page.section("", [Headline { verdict, accepted: false, text, notes }.into()]);
+        let command = |label: &str, command: &String| {
+            [Block::Command { label: label.to_owned(), command: command.clone() }]
+        };
+        if let Some((_, way_on)) = &self.way_on {
+            page.section("", command("", way_on));
+        }
+        let mut table =
+            Table::new(&["ASKED", "CONNECTION", "REQUESTS", "FAILED", "LONGEST GAP"], 4);
+        for probe in &self.probes {
+            let gap = match probe.failed {
+                0 => "-".to_owned(),
+                _ => format!("{:.0}s", probe.longest_gap_seconds),
+            };
+            table.push(
+                vec![
+                    Cell::new(&probe.name),
+                    Cell::new(probe.connection),
+                    Cell::new(probe.requests.to_string()),
+                    Cell::new(probe.failed.to_string())
+                        .tinted((probe.failed > 0).then_some(Tint::Bad)),
+                    Cell::new(gap),
+                ],
+                vec![],
+            );
+        }
+        page.section("Probes", [table.into()]);
+        if self.left() {
+            let label = format!("{} is still cordoned. To uncordon it", self.node);
+            page.section("", command(&label, &self.undo_command));
+        }
+        page
+    }
+
+    /// The node.
+    fn names(&self) -> Vec<String> {
+        vec![format!("node/{}", self.node)]
+    }
+}

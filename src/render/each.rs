@@ -1,0 +1,360 @@
+//! `drain-preflight --each`: the document, and how a person reads it.
+
+use std::collections::BTreeSet;
+
+use serde::Serialize;
+
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, NotAssessed, Severity, Verdict};
+use crate::document::outcome::DrainOutcome;
+use crate::document::provided::Provided;
+
+use crate::document::downtime::{Downtime, Fate};
+use crate::document::preflight::{DrainResult, Header, Span, WorkloadLoss};
+use crate::document::words::{NAMED, agreeing, counted, sentence, sentences, some_of};
+use crate::render::accepted::{accepted, reminder, word};
+use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO};
+use crate::render::prometheus::{self, Metric};
+use crate::render::run::{DrainerInfo, OtherDrainer};
+use crate::render::style::Tint;
+use crate::render::table::{Cell, Table};
+
+/// What `drain-preflight --each` prints.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct DrainPreflights {
+    #[serde(flatten)]
+    pub header: Header,
+    /// Flags that the verdicts hold for.
+    pub flags: Vec<String>,
+    /// The worst of the verdicts.
+    pub verdict: Verdict,
+    /// Each node as if drained alone, worst first.
+    pub nodes: Vec<NodePreflight>,
+    /// Findings of all nodes, worst first, without those that are info.
+    pub findings: Vec<Finding>,
+    /// What was not assessed of any node.
+    pub not_assessed: Vec<NotAssessed>,
+    /// The drainer that the rows hold for; absent for kubectl.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub by: Option<DrainerInfo>,
+    /// What those who mostly drain these nodes would do.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub other_drainers: Vec<OtherDrainer>,
+}
+
+/// One node, as if drained alone.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct NodePreflight {
+    pub node: String,
+    pub verdict: Verdict,
+    /// Whether the verdict leaves out findings that the caller accepted.
+    pub accepted: bool,
+    /// How its drain ends, in the worst case.
+    pub outcome: DrainOutcome,
+    /// Whether every path ends so.
+    pub certainty: Certainty,
+    /// Why, in one sentence.
+    pub why: String,
+    /// Pods that go.
+    pub evicted: usize,
+    /// Codes of its findings, worst first, each once.
+    pub codes: Vec<Code>,
+    /// The finding that decides its verdict, in one sentence; `null` where none does.
+    pub worst: Option<String>,
+    /// How many replacements find no node.
+    pub pending_pods: Span,
+    /// Workloads that have no Ready pod until the uncordon, or may have none,
+    /// `kind/namespace/name`.
+    pub gone: Vec<String>,
+    /// Workloads that have none while their only pods move.
+    pub away: usize,
+    /// Both kinds, the worst first.
+    #[serde(skip)]
+    pub down: Vec<Downtime>,
+    /// Leaders that move.
+    pub leaders: usize,
+    /// What an `unknown` comes to if what is missing changes nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub provided: Option<Provided>,
+}
+
+impl NodePreflight {
+    /// What a preflight of the node alone says, in short: its findings, how the drain ends, and how
+    /// many pods go.
+    pub fn new(
+        node: &str,
+        findings: &[Finding],
+        drain: &DrainResult,
+        evicted: usize,
+        losses: &[WorkloadLoss],
+        pending: Span,
+    ) -> Self {
+        let gone = losses.iter().filter(|loss| loss.after.least == 0);
+        let leads = |finding: &&Finding| {
+            matches!(finding.code, Code::LeaderMoves | Code::LeaderWithoutStandby)
+        };
+        let mut codes = Vec::new();
+        for finding in findings {
+            if !codes.contains(&finding.code) {
+                codes.push(finding.code);
+            }
+        }
+        Self {
+            node: node.to_owned(),
+            verdict: Verdict::of(findings),
+            accepted: accepted(findings).next().is_some(),
+            outcome: drain.outcome,
+            certainty: drain.certainty,
+            why: drain.why.clone(),
+            evicted,
+            codes,
+            worst: Finding::deciding(findings).map(|finding| finding.message.clone()),
+            pending_pods: pending,
+            gone: gone
+                .map(|loss| {
+                    format!("{}/{}/{}", loss.kind.to_lowercase(), loss.namespace, loss.name)
+                })
+                .collect(),
+            away: losses.iter().filter(|loss| loss.lowest == 0 && loss.after.least > 0).count(),
+            down: losses.iter().filter(|loss| loss.is_down()).map(Downtime::of).collect(),
+            leaders: findings.iter().filter(leads).count(),
+            provided: None,
+        }
+    }
+}
+
+impl Report for DrainPreflights {
+    fn page(&self, wide: bool) -> Page {
+        let mut page = Page::new("Drain of each node");
+        page.section("", [headline(self, wide).into()]);
+        page.section("Nodes", nodes(self, wide));
+        if wide {
+            page.findings(&self.findings, "", true);
+        } else if let Some(unread) = unread(self) {
+            page.fix_on_top(&unread.remedy);
+        }
+        page.not_assessed(&self.not_assessed);
+        page.assumed(&self.header.assumed);
+        page
+    }
+
+    /// The nodes, worst first.
+    fn names(&self) -> Vec<String> {
+        self.nodes.iter().map(|row| format!("node/{}", row.node)).collect()
+    }
+
+    fn metrics(&self) -> Option<Vec<Metric>> {
+        Some(prometheus::drains(self))
+    }
+
+    fn findings(&self) -> Option<&[Finding]> {
+        Some(&self.findings)
+    }
+}
+
+fn headline(doc: &DrainPreflights, wide: bool) -> Headline {
+    let mut notes = Vec::new();
+    let provided = doc.nodes.iter().filter_map(|row| row.provided.as_ref());
+    if let Some(provided) = Provided::all(provided) {
+        notes.push(Prose::text(sentence(&format!(
+            "A verdict with `?` holds provided that {}",
+            provided.conditions()
+        ))));
+    }
+    let to_do = reminder(&doc.findings).or_else(|| to_do(doc));
+    notes.extend(to_do.map(|text| Prose::labelled(TO_DO, text)));
+    if let Some(by) = &doc.by {
+        notes.push(Prose::text(format!("Each node as if {} drained it alone.", by.title)));
+    }
+    notes.extend(OtherDrainer::notes(&doc.other_drainers));
+    notes.extend(page::origin(&doc.header, wide).map(Prose::text));
+    Headline {
+        verdict: doc.verdict,
+        accepted: doc.nodes.iter().any(|row| row.accepted),
+        text: sentences(&summary(doc)),
+        notes,
+    }
+}
+
+/// How many drains do not finish, and what the others do; each number counts what its column shows.
+fn summary(doc: &DrainPreflights) -> Vec<String> {
+    let all = doc.nodes.len();
+    let count =
+        |is: &dyn Fn(&NodePreflight) -> bool| doc.nodes.iter().filter(|row| is(row)).count();
+    let mut parts = Vec::new();
+    let mut say = |some: usize, one: &str, several: &str| {
+        let of = if parts.is_empty() { counted(all, "drain") } else { all.to_string() };
+        parts
+            .extend((some > 0).then(|| format!("{some} of {of} {}", agreeing(some, one, several))));
+    };
+    for (one, several) in [
+        ("hangs", "hang"),
+        ("fails", "fail"),
+        ("is refused", "are refused"),
+        ("may hang", "may hang"),
+        ("may fail", "may fail"),
+        ("is unknown", "are unknown"),
+        ("finishes", "finish"),
+    ] {
+        say(count(&|row| drain(row) == one), one, several);
+    }
+    let known = |row: &NodePreflight| row.verdict != Verdict::Unknown;
+    say(
+        count(&|row| !known(row) && row.outcome != DrainOutcome::Unknown),
+        "has unknown effects",
+        "have unknown effects",
+    );
+    let surely = |row: &NodePreflight| row.down.iter().any(|down| down.fate == Fate::NoReadyPod);
+    say(count(&|row| known(row) && surely(row)), "takes a workload down", "take a workload down");
+    say(
+        count(&|row| known(row) && !surely(row) && !row.down.is_empty()),
+        "may take a workload down",
+        "may take a workload down",
+    );
+    say(
+        count(&|row| known(row) && row.pending_pods.least > 0),
+        "leaves pods Pending",
+        "leave pods Pending",
+    );
+    say(
+        count(&|row| known(row) && row.pending_pods.least == 0 && row.pending_pods.most > 0),
+        "may leave pods Pending",
+        "may leave pods Pending",
+    );
+    parts
+}
+
+/// How the drain of a node ends, as its column and the first line say it.
+fn drain(row: &NodePreflight) -> &'static str {
+    match (row.outcome, row.certainty) {
+        (DrainOutcome::Unknown | DrainOutcome::NotReached, _) => "is unknown",
+        (DrainOutcome::Finishes, Certainty::Certain) => "finishes",
+        (DrainOutcome::Hangs, Certainty::Certain) => "hangs",
+        (DrainOutcome::Fails, Certainty::Certain) => "fails",
+        (DrainOutcome::Refused, Certainty::Certain) => "is refused",
+        (DrainOutcome::Finishes | DrainOutcome::Hangs, Certainty::Possible) => "may hang",
+        (DrainOutcome::Fails | DrainOutcome::Refused, Certainty::Possible) => "may fail",
+    }
+}
+
+/// What has to be read before there is an answer.
+fn unread(doc: &DrainPreflights) -> Option<&Finding> {
+    Finding::deciding(&doc.findings).filter(|finding| finding.code == Code::NotAssessed)
+}
+
+/// Where to read about the worst node, and which nodes need nothing.
+fn to_do(doc: &DrainPreflights) -> Option<String> {
+    if let Some(unread) = unread(doc) {
+        return Some(unread.remedy.to_do());
+    }
+    let worst = doc.nodes.first()?;
+    if worst.verdict == Verdict::Safe {
+        return Some("drain one node at a time. `drain-plan` finds the best order.".to_owned());
+    }
+    // Worst first, so those that disrupt least are the last.
+    let safe = doc.nodes.iter().rev().find(|row| row.verdict == Verdict::Safe);
+    let safe = safe.map(|row| format!(" You can start with {}, which is safe.", row.node));
+    Some(format!(
+        "run `drain-preflight {}` for the fix of the worst node.{}",
+        worst.node,
+        safe.unwrap_or_default()
+    ))
+}
+
+fn stands(row: &NodePreflight) -> bool {
+    row.outcome != DrainOutcome::Finishes || row.certainty != Certainty::Certain
+}
+
+/// So many different causes stand below the rows.
+const CAUSES: usize = 8;
+
+fn nodes(doc: &DrainPreflights, wide: bool) -> Vec<Block> {
+    let mut table = Table::new(
+        &["NODE", "VERDICT", "DRAIN", "EVICTED", "PENDING", "DOWN", "LEADERS", "FINDINGS"],
+        3,
+    );
+    let any_pending = doc.nodes.iter().any(|row| row.pending_pods.most > 0);
+    let mut causes: Vec<&String> = Vec::new();
+    for row in &doc.nodes {
+        let verdict = match &row.provided {
+            Some(provided) => format!("{}?", provided.verdict.as_str()),
+            None => word(row.verdict, row.accepted).to_owned(),
+        };
+        let codes = Vec::from_iter(row.codes.iter().map(|code| code.as_str()));
+        let known = row.verdict != Verdict::Unknown;
+        let cell = |shown: bool, text: String| {
+            Cell::new(if shown {
+                &text
+            } else if known {
+                "-"
+            } else {
+                "?"
+            })
+        };
+        let cells = vec![
+            Cell::new(&row.node),
+            Cell::new(verdict).tinted(Some(Tint::of(row.verdict, row.accepted))),
+            Cell::new(drain(row).trim_start_matches("is "))
+                .tinted(stands(row).then_some(Tint::Bad)),
+            cell(row.outcome != DrainOutcome::Unknown, row.evicted.to_string()),
+            cell(known && (any_pending || wide), row.pending_pods.to_string()),
+            cell(known && !row.down.is_empty(), down(row, wide)),
+            cell(wide, row.leaders.to_string()),
+            cell(wide, codes.join(", ")),
+        ];
+        let new =
+            cause(row).filter(|cause| !causes.contains(cause) && (wide || causes.len() < CAUSES));
+        causes.extend(new);
+        table.push(cells, Vec::from_iter(new.map(|new| with_its_nodes(doc, new))));
+    }
+    let alone = "Each row assumes that you drain only this node, in the cluster as it is now.";
+    let alone = (doc.nodes.len() > 1 && doc.by.is_none()).then(|| Prose::text(alone).into());
+    let codes = BTreeSet::from_iter(doc.findings.iter().map(|finding| finding.code.as_str()));
+    let codes = (!wide && !codes.is_empty()).then(|| {
+        Prose::labelled(
+            "Findings",
+            format!("{} (-o wide shows each).", Vec::from_iter(codes).join(", ")),
+        )
+        .into()
+    });
+    std::iter::once(table.into()).chain(codes).chain(alone).collect()
+}
+
+/// Why the verdict of a node is not `safe`.
+fn cause(row: &NodePreflight) -> Option<&String> {
+    match &row.provided {
+        Some(provided) => provided.why.as_ref(),
+        None if stands(row) => Some(&row.why),
+        None => row.worst.as_ref(),
+    }
+}
+
+/// A cause, and the later rows that have it too.
+fn with_its_nodes(doc: &DrainPreflights, why: &String) -> String {
+    let rows = doc.nodes.iter().filter(|row| cause(row) == Some(why)).skip(1);
+    match Vec::from_iter(rows.map(|row| row.node.clone())).as_slice() {
+        [] => why.clone(),
+        others => format!("{why} (also on {})", some_of(others, NAMED)),
+    }
+}
+
+/// The workloads that have no Ready pod at some moment: those of which that is certain, then others.
+fn down(row: &NodePreflight, wide: bool) -> String {
+    let named =
+        |fate| row.down.iter().filter(move |down| down.fate == fate).map(|down| down.name.clone());
+    let possible = named(Fate::MayHaveNoReadyPod).map(|name| format!("{name} (possible)"));
+    let names = Vec::from_iter(named(Fate::NoReadyPod).chain(possible));
+    if wide { names.join(", ") } else { some_of(&names, 1) }
+}
+
+/// The findings of a node's document that stand in that of all nodes, with the node whose drain
+/// they are about.
+pub fn of_node(node: &str, findings: Vec<Finding>) -> impl Iterator<Item = Finding> {
+    let bad = findings.into_iter().filter(|finding| finding.severity > Severity::Info);
+    bad.map(move |mut finding| {
+        finding.node = Some(node.to_owned());
+        finding
+    })
+}

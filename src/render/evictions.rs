@@ -1,0 +1,256 @@
+//! The table of the pods on drained nodes, and of what becomes of them.
+
+use std::collections::BTreeMap;
+
+use crate::document::finding::Certainty;
+
+use crate::document::preflight::{
+    Action, DrainPreflight, EvictionRow, NodeReason, Replacement, ReplacementOutcome,
+};
+use crate::document::words::{NAMED, agreeing, counted, counts, says, sentences};
+use crate::render::losses;
+use crate::render::page::{Block, Prose};
+use crate::render::style::Tint;
+use crate::render::table::{Cell, NONE, Table};
+
+/// The pods, node by node and round by round.
+pub fn in_order(doc: &DrainPreflight) -> Vec<&EvictionRow> {
+    let order = |row: &EvictionRow| {
+        doc.nodes.iter().position(|node| *node == row.node).unwrap_or(usize::MAX)
+    };
+    let mut rows: Vec<&EvictionRow> = doc.evictions.iter().collect();
+    rows.sort_by_cached_key(|row| {
+        (order(row), row.round.unwrap_or(u32::MAX), row.namespace.clone(), row.pod.clone())
+    });
+    rows
+}
+
+/// The pods, and why replacements find no node, unless `said` says that. Of more than `rows` only
+/// those are shown that stand in the way of the drain.
+pub fn blocks(doc: &DrainPreflight, said: &str, rows: usize, wide: bool) -> Vec<Block> {
+    let all = in_order(doc).into_iter();
+    let mut groups = if wide {
+        all.map(|row| vec![row]).collect()
+    } else {
+        grouped(all.filter(|row| row.action != Action::Keep))
+    };
+    let many = groups.len() > rows;
+    if many {
+        groups.retain(|group| !group[0].action.goes());
+        groups.truncate(rows);
+    }
+    let columns = Columns::of(doc, wide);
+    let mut table = Table::new(&columns.headers(), columns.fixed());
+    for group in &groups {
+        let below = Vec::from_iter(replacement_reasons(doc, &group[0].replacement, said, wide));
+        table.push_sharing(columns.cells(group, group[0], wide), below);
+    }
+    let mut totals = Vec::new();
+    // Where all is well the first lines have these numbers.
+    if many && doc.worst().is_some() {
+        let gone = doc.gone().count();
+        totals.extend(
+            (gone > 0).then(|| {
+                format!("{} {} evicted", counted(gone, "pod"), agreeing(gone, "is", "are"))
+            }),
+        );
+        totals.extend(losses::pending(doc));
+    }
+    totals.extend(kept(&doc.evictions).filter(|_| !wide));
+    totals.extend(many.then(|| "-o wide lists each pod".to_owned()));
+    let totals = (!totals.is_empty()).then(|| Prose::text(sentences(&totals)).into());
+    std::iter::once(table.into()).chain(totals).collect()
+}
+
+/// Pods of one controller with one fate, in the order of their first.
+fn grouped<'a>(rows: impl Iterator<Item = &'a EvictionRow>) -> Vec<Vec<&'a EvictionRow>> {
+    let mut groups: Vec<Vec<&EvictionRow>> = Vec::new();
+    let mut known: BTreeMap<(&str, &str, &str), Vec<usize>> = BTreeMap::new();
+    for row in rows {
+        let Some(owner) = &row.owner else {
+            groups.push(vec![row]);
+            continue;
+        };
+        let candidates = known.entry((&row.namespace, &owner.name, &row.node)).or_default();
+        let alike = candidates.iter().copied().find(|index| {
+            groups[*index].first().is_some_and(|other| {
+                (&other.owner, other.action, &other.budgets, &other.replacement)
+                    == (&row.owner, row.action, &row.budgets, &row.replacement)
+            })
+        });
+        match alike {
+            Some(index) => groups[index].push(row),
+            None => {
+                candidates.push(groups.len());
+                groups.push(vec![row]);
+            }
+        }
+    }
+    groups
+}
+
+/// Which columns the table of evictions needs.
+struct Columns {
+    round: bool,
+    node: bool,
+    namespace: bool,
+    owner: bool,
+}
+
+impl Columns {
+    fn of(doc: &DrainPreflight, wide: bool) -> Self {
+        let elsewhere = doc
+            .evictions
+            .iter()
+            .any(|row| row.action != Action::Keep && Some(row.namespace.as_str()) != doc.home());
+        Self {
+            round: wide,
+            node: wide || doc.nodes.len() > 1,
+            namespace: wide || elsewhere,
+            owner: wide,
+        }
+    }
+
+    fn headers(&self) -> Vec<&'static str> {
+        let mut headers = Vec::from_iter(self.round.then_some("ROUND"));
+        headers.extend(self.node.then_some("NODE"));
+        headers.extend(self.namespace.then_some("NAMESPACE"));
+        headers.extend(["POD", "ACTION"]);
+        headers.extend(self.owner.then_some("OWNER"));
+        headers.extend(["REPLACEMENT", "PDB"]);
+        headers
+    }
+
+    /// Columns up to the action.
+    fn fixed(&self) -> usize {
+        2 + usize::from(self.round) + usize::from(self.node) + usize::from(self.namespace)
+    }
+
+    fn cells(&self, group: &[&EvictionRow], row: &EvictionRow, wide: bool) -> Vec<Cell> {
+        let round = || row.round.map_or_else(|| "-".to_owned(), |round| round.to_string());
+        let mut cells = Vec::from_iter(self.round.then(|| Cell::new(round())));
+        cells.extend(self.node.then(|| Cell::new(&row.node)));
+        cells.extend(self.namespace.then(|| Cell::new(&row.namespace)));
+        cells.push(match &row.owner {
+            Some(owner) if group.len() > 1 => {
+                Cell::new(format!("{} ({} pods)", owner.name, group.len()))
+            }
+            _ => Cell::new(&row.pod),
+        });
+        let (action, bad) = (
+            row.action.as_str(),
+            matches!(row.action, Action::Stuck | Action::Fail | Action::Refuse),
+        );
+        cells.push(match row.certainty {
+            Certainty::Possible if bad => {
+                Cell::new(format!("{action} (possible)")).tinted(Some(Tint::Risk))
+            }
+            _ => Cell::new(action).tinted(bad.then_some(Tint::Bad)),
+        });
+        if self.owner {
+            cells.push(Cell::new(row.owner.as_ref().map_or_else(String::new, |owner| {
+                format!("{}/{}", owner.kind.to_lowercase(), owner.name)
+            })));
+        }
+        let tint = match row.replacement.outcome {
+            ReplacementOutcome::None | ReplacementOutcome::Lands => None,
+            ReplacementOutcome::Unknown => Some(Tint::Unknown),
+            _ => Some(Tint::Risk),
+        };
+        cells.push(Cell::new(replacement(&row.replacement, wide)).tinted(tint));
+        cells.push(Cell::new(row.budgets.join(", ")));
+        cells
+    }
+}
+
+/// What becomes of a replacement, in a few words.
+fn replacement(replacement: &Replacement, wide: bool) -> String {
+    let nodes = match replacement.nodes.as_slice() {
+        [] => String::new(),
+        [only] => format!(" on {only}"),
+        [others @ .., last] if wide || others.len() < NAMED => {
+            format!(" on {} or {last}", others.join(", "))
+        }
+        many => format!(" on one of {} nodes", many.len()),
+    };
+    let possible = replacement.certainty == Certainty::Possible;
+    match replacement.outcome {
+        ReplacementOutcome::None => NONE.to_owned(),
+        ReplacementOutcome::Lands if nodes.is_empty() => "on another node".to_owned(),
+        ReplacementOutcome::Lands => nodes.trim_start().to_owned(),
+        ReplacementOutcome::CrashLoops => {
+            if possible {
+                "may crash-loop".to_owned()
+            } else {
+                format!("crash-loops{nodes}")
+            }
+        }
+        ReplacementOutcome::NotRunning => {
+            if possible {
+                "may not run".to_owned()
+            } else {
+                format!("does not run{nodes}")
+            }
+        }
+        ReplacementOutcome::Pending => {
+            if possible { "may stay Pending" } else { "stays Pending" }.to_owned()
+        }
+        ReplacementOutcome::Gated => {
+            if possible { "may stay gated" } else { "stays gated" }.to_owned()
+        }
+        ReplacementOutcome::NotCreated => {
+            if possible { "may not be created" } else { "not created" }.to_owned()
+        }
+        ReplacementOutcome::Unknown => "unknown".to_owned(),
+    }
+}
+
+/// Why nodes do not take it: where that is the news, and everywhere when `wide`.
+fn replacement_reasons(
+    doc: &DrainPreflight,
+    replacement: &Replacement,
+    said: &str,
+    wide: bool,
+) -> Option<String> {
+    // Findings, and what was not checked, say why of the others.
+    let waits =
+        matches!(replacement.outcome, ReplacementOutcome::Pending | ReplacementOutcome::NotCreated);
+    let drained = |reason: &NodeReason| {
+        reason.count > 0 && reason.nodes.iter().all(|node| doc.nodes.contains(node))
+    };
+    let news =
+        |reason: &&NodeReason| wide || waits && !drained(reason) && !says(said, &reason.reason);
+    let reasons = Vec::from_iter(
+        replacement.reasons.iter().filter(news).map(|reason| node_reason(reason, wide)),
+    );
+    (!reasons.is_empty()).then(|| reasons.join("; "))
+}
+
+fn node_reason(reason: &NodeReason, wide: bool) -> String {
+    match reason.nodes.len() {
+        0 if reason.count == 0 => reason.reason.clone(),
+        named if named == reason.count && (wide || named <= NAMED) => {
+            format!("{}: {}", reason.nodes.join(", "), reason.reason)
+        }
+        _ => format!("{}: {}", counted(reason.count, "node"), reason.reason),
+    }
+}
+
+/// The pods that stay, in one line.
+fn kept(rows: &[EvictionRow]) -> Option<String> {
+    let count = |of: &dyn Fn(Option<&str>) -> bool| {
+        rows.iter()
+            .filter(|row| {
+                row.action == Action::Keep
+                    && of(row.owner.as_ref().map(|owner| owner.kind.as_str()))
+            })
+            .count()
+    };
+    let daemons = count(&|kind| kind == Some("DaemonSet"));
+    // The controller of a static pod's mirror is its node.
+    let statics = count(&|kind| kind == Some("Node"));
+    let others = count(&|kind| !matches!(kind, Some("DaemonSet" | "Node")));
+    let text =
+        counts(&[(daemons, "DaemonSet pod"), (statics, "static pod"), (others, "other pod")])?;
+    Some(format!("{text} {}", if daemons + statics + others == 1 { "stays" } else { "stay" }))
+}

@@ -1,0 +1,217 @@
+//! The first lines of a drain preflight: what happens, what to do, and what comes of that.
+
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Helps, Severity, Verdict};
+use crate::document::outcome::DrainOutcome;
+
+use crate::document::downtime::{self, Downtime, Fate};
+use crate::document::preflight::{DrainPreflight, ReplacementOutcome, Way, WorkloadLoss};
+use crate::document::words::{self, agreeing, says, sentence, sentences};
+use crate::render::accepted::{accepted, reminder};
+use crate::render::page::{self, Headline, Prose, RESULT, TO_DO};
+use crate::render::run::OtherDrainer;
+use crate::render::{losses, next_node, ways};
+
+pub fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
+    let text = what_happens(doc);
+    let way = doc.ways.first();
+    let mut notes = Vec::new();
+    // The drain may be safe, and the work after it not.
+    notes.extend(doc.reboot.line().filter(|_| doc.reboot.verdict == Verdict::Unsafe));
+    notes.push(Prose::labelled(TO_DO, format!("{}{}", before_a_reboot(doc), to_do(doc))));
+    let changed = way.filter(|way| !way.as_it_is);
+    notes.extend(match changed {
+        Some(way) => Some(Prose::labelled(RESULT, ways::result(way))),
+        None => what_else(doc, way, &text),
+    });
+    // What a way leaves to the reboot of models, its result has.
+    let of_models = doc.reboot.findings.iter().all(|finding| finding.code == Code::SingleReplica);
+    notes.extend(
+        doc.reboot
+            .line()
+            .filter(|_| doc.reboot.verdict != Verdict::Unsafe && !(of_models && changed.is_some())),
+    );
+    if !doc.moving.is_empty() && !wide {
+        notes.push(Prose::text("To interrupt no model, move it first: -o wide has the commands."));
+    }
+    let drains_now = way.map_or(doc.worst().is_none(), |way| way.as_it_is);
+    notes.extend(
+        next_node::line(doc).filter(|_| drains_now && doc.drain.outcome == DrainOutcome::Finishes),
+    );
+    notes.extend(cordoned_before(doc));
+    notes.extend(OtherDrainer::notes(&doc.other_drainers));
+    notes.extend(page::origin(&doc.header, wide).map(Prose::text));
+    Headline {
+        verdict: doc.verdict,
+        accepted: accepted(&doc.findings).next().is_some(),
+        text,
+        notes,
+    }
+}
+
+/// The finding that the first line is about.
+pub fn lead(doc: &DrainPreflight) -> Option<&Finding> {
+    let stops = |finding: &&Finding| finding.counts() && finding.message == doc.drain.why;
+    doc.findings.iter().find(stops).filter(|_| doc.header.provided.is_none()).or(doc.worst())
+}
+
+/// The finding that what to do is about, where there is no way out.
+pub fn to_fix(doc: &DrainPreflight) -> Option<&Finding> {
+    let lead = lead(doc).filter(|_| doc.ways.is_empty())?;
+    let helped = |finding: &&Finding| finding.counts() && !finding.remedy.text.is_empty();
+    let all = || std::iter::once(lead).chain(&doc.findings).filter(helped);
+    // Where nothing helps against it before the drain, something may against another.
+    let before = all().find(|finding| matches!(finding.remedy.helps, Helps::First | Helps::Before));
+    before.or_else(|| all().next()).or(Some(lead))
+}
+
+/// How the drain ends, and why the verdict is what it is.
+fn what_happens(doc: &DrainPreflight) -> String {
+    if let Some(provided) = &doc.header.provided {
+        let outcome = provided.outcome.unwrap_or(DrainOutcome::Finishes);
+        let start = outcome_in_words(&doc.nodes, outcome, provided.certainty);
+        return sentence(&format!("{start}, {}", provided.clause()));
+    }
+    let start = outcome_in_words(&doc.nodes, doc.drain.outcome, doc.drain.certainty);
+    let finishes =
+        doc.drain.outcome == DrainOutcome::Finishes && doc.drain.certainty == Certainty::Certain;
+    match lead(doc) {
+        // A drain that finishes is no reason for a bad verdict: the worst finding is.
+        Some(lead) if finishes => {
+            let cost = losses::cost(doc, lead).unwrap_or_else(|| sentence(&lead.message));
+            format!("{start}, but {cost}")
+        }
+        None if finishes
+            && doc.gone().count() > 0
+            && !doc.losses.iter().any(WorkloadLoss::is_down) =>
+        {
+            format!("{start}: {}. No workload loses its last Ready pod.", doc.drain.why)
+        }
+        _ => format!("{start}: {}", sentence(&doc.drain.why)),
+    }
+}
+
+fn outcome_in_words(nodes: &[String], outcome: DrainOutcome, certainty: Certainty) -> String {
+    let nodes = words::nodes(nodes);
+    let (certain, possible) = match outcome {
+        DrainOutcome::Finishes => ("finishes", "may hang"),
+        DrainOutcome::NotReached => ("does not begin", "may not begin"),
+        DrainOutcome::Refused => ("is refused", "may be refused"),
+        DrainOutcome::Fails => ("fails", "may fail"),
+        DrainOutcome::Hangs => ("hangs", "may hang"),
+        DrainOutcome::Unknown => return format!("Cannot tell whether draining {nodes} finishes"),
+    };
+    format!("Draining {nodes} {}", if certainty == Certainty::Certain { certain } else { possible })
+}
+
+/// What comes before all else where a reboot stops the control plane.
+fn before_a_reboot(doc: &DrainPreflight) -> String {
+    let lost = doc.reboot.findings.iter().find(|finding| {
+        finding.code == Code::EtcdQuorumLost
+            && finding.severity == Severity::Unsafe
+            && finding.counts()
+    });
+    lost.map(|lost| format!("{}. If you do not reboot, ", lost.remedy.alone())).unwrap_or_default()
+}
+
+fn to_do(doc: &DrainPreflight) -> String {
+    if let Some(way) = doc.ways.first() {
+        return ways::to_do(doc, way);
+    }
+    if let Some(finding) = to_fix(doc) {
+        return finding.remedy.to_do();
+    }
+    reminder(&doc.findings).unwrap_or_else(|| {
+        let given = doc.header.assumed.iter().any(|assumed| assumed.given);
+        let first = match below_quorum(doc) {
+            Some(loss) => format!("if {} needs a quorum, repair it first. Otherwise ", loss.name),
+            None if given => "make this change. Then ".to_owned(),
+            None => String::new(),
+        };
+        format!(
+            "{first}drain, do your work, and uncordon {} (commands below).",
+            words::nodes(&doc.nodes)
+        )
+    })
+}
+
+/// What the drain as it is does, apart from what the first line says.
+fn what_else(doc: &DrainPreflight, way: Option<&Way>, first: &str) -> Option<Prose> {
+    // Where something was not read, the numbers are those of the worst case.
+    if doc.verdict == Verdict::Unknown || doc.drain.outcome == DrainOutcome::Unknown {
+        return None;
+    }
+    let lead = lead(doc);
+    // It may be one of "and 48 more".
+    let in_first = |lead: &Finding| {
+        says(first, &lead.object.name)
+            || losses::cost(doc, lead).is_some_and(|cost| says(first, &cost))
+    };
+    let told = lead
+        .filter(|lead| lead.code != Code::ReplacementPreempts && in_first(lead))
+        .map(|lead| losses::of_first_line(doc, lead))
+        .unwrap_or_default();
+    let told = |name: &str| told.iter().any(|loss| loss.name == name);
+    let of_service = lead.is_some_and(|lead| lead.object.kind == "Service");
+    let down = doc.losses.iter().filter(|loss| loss.is_down()).map(Downtime::of);
+    let mut down = way.map_or_else(|| down.collect(), |way| way.downtime.clone());
+    down.retain(|down| {
+        !(told(&down.name) || of_service && matches!(down.fate, Fate::Fails | Fate::NoEndpoint))
+    });
+    let mut clauses = downtime::clauses(&down);
+    let fewer = way.into_iter().flat_map(|way| &way.fewer_replicas);
+    clauses.extend(ways::fewer(fewer.filter(|fewer| !told(&fewer.name))));
+    match lead.map(|lead| lead.code) {
+        None => clauses.extend(though_safe(doc)),
+        Some(Code::ReplacementPending | Code::GpuCapacityShort | Code::ReplacementNotCreated) => {
+            let cordoned =
+                doc.findings.iter().find(|other| other.code == Code::AnotherNodeCordoned);
+            clauses.extend(cordoned.map(|other| other.message.clone()));
+        }
+        Some(_) => {}
+    }
+    clauses.extend(ways::remarks(doc).into_iter().filter(|remark| !says(first, remark)));
+    (!clauses.is_empty()).then(|| Prose::labelled("Also", sentences(&clauses)))
+}
+
+/// What a drain costs against which nothing speaks.
+fn though_safe(doc: &DrainPreflight) -> impl Iterator<Item = String> {
+    let waits = |finding: &&Finding| {
+        matches!(
+            finding.code,
+            Code::ReplacementPending | Code::GpuCapacityShort | Code::VolumePinned
+        )
+    };
+    let pending = match Vec::from_iter(doc.findings.iter().filter(waits)).as_slice() {
+        [one] if !doc.losses.iter().any(|loss| loss.is(one) && loss.is_down()) => {
+            Some(one.message.clone())
+        }
+        _ => losses::pending(doc)
+            .map(|pods| format!("{pods} until you uncordon {}", words::nodes(&doc.nodes))),
+    };
+    let few = below_quorum(doc).map(|loss| {
+        let WorkloadLoss { name, lowest, wanted, .. } = loss;
+        format!("{name} lacks replicas already, and has {lowest} of {wanted} during the drain")
+    });
+    let open = doc.gone().find(|row| row.replacement.outcome == ReplacementOutcome::Unknown);
+    let open = open.map(|row| format!("it is unknown whether pod {} is replaced", row.pod));
+    let alone = doc.losses.iter().filter(|loss| loss.after.least == 1 && loss.after.most > 1);
+    let alone = Vec::from_iter(alone.map(|loss| loss.name.clone()));
+    let alone = (doc.after.pending.len() > 1 && !alone.is_empty())
+        .then(|| format!("{} may be left with one replica", words::some_in_words(&alone, 2)));
+    pending.into_iter().chain(alone).chain(few).chain(open)
+}
+
+/// A workload that lacks replicas already, and has half of them or less during the drain.
+fn below_quorum(doc: &DrainPreflight) -> Option<&WorkloadLoss> {
+    doc.losses
+        .iter()
+        .find(|loss| loss.lowest > 0 && loss.before < loss.wanted && 2 * loss.lowest <= loss.wanted)
+}
+
+/// The uncordon would end the work of whoever cordoned the nodes.
+fn cordoned_before(doc: &DrainPreflight) -> Option<Prose> {
+    let (names, is) = (words::nodes(&doc.cordoned), agreeing(doc.cordoned.len(), "is", "are"));
+    let text = format!("{names} {is} cordoned already. If you did not do that, find out who did.");
+    (!doc.cordoned.is_empty()).then(|| Prose::text(text))
+}

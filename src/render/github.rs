@@ -1,0 +1,101 @@
+//! `-o github`: findings as annotations of a GitHub workflow, on the lines that they are about.
+//!
+//! What a job prints as `::warning file=…,line=…::text` GitHub shows beside that line of a pull
+//! request.
+
+use std::io::{self, Write};
+
+use crate::document::finding::Severity;
+use crate::text::harmless;
+
+use crate::render::page::{Block, Item, Page};
+
+/// Writes an annotation for each finding that is worse than `info`.
+///
+/// # Errors
+/// What writing fails with.
+pub fn write(page: &Page, out: &mut dyn Write) -> io::Result<()> {
+    for block in page.sections.iter().flat_map(|section| &section.blocks) {
+        if let Block::Findings(items) = block {
+            items
+                .iter()
+                .filter(|item| item.severity > Severity::Info && !item.accepted)
+                .try_for_each(|item| annotation(item, out))?;
+        }
+    }
+    Ok(())
+}
+
+fn annotation(item: &Item, out: &mut dyn Write) -> io::Result<()> {
+    let level = if item.severity == Severity::Unsafe { "error" } else { "warning" };
+    write!(out, "::{level} ")?;
+    if let Some(place) = &item.location {
+        write!(out, "file={},line={},col={},", property(&place.file), place.line, place.column)?;
+    }
+    let remedy = &item.remedy;
+    let setting = remedy.values_key.as_ref().map(|key| format!("In your Helm values: {key}"));
+    // The place is told by the annotation itself.
+    let said = match &item.location {
+        Some(_) => item.sentence.clone(),
+        None => format!("{}: {}", item.subject, item.sentence),
+    };
+    let lines = [
+        Some(&said),
+        Some(&item.why),
+        Some(&remedy.text),
+        setting.as_ref(),
+        remedy.command.as_ref(),
+    ];
+    let lines: Vec<String> = lines
+        .into_iter()
+        .flatten()
+        .filter(|line| !line.is_empty())
+        .map(|line| data(line))
+        .collect();
+    writeln!(out, "title={}::{}", item.code.as_str(), lines.join("%0A"))
+}
+
+/// Text that ends neither the annotation nor its line (`actions/toolkit`,
+/// `packages/core/src/command.ts`).
+fn data(text: &str) -> String {
+    harmless(text, false).replace('%', "%25")
+}
+
+/// The same within a property.
+fn property(text: &str) -> String {
+    data(text).replace(':', "%3A").replace(',', "%2C")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::render::documents;
+    use crate::render::page::Report;
+
+    #[test]
+    fn a_line_for_each_finding() {
+        for (name, doc) in documents::all() {
+            let mut out = Vec::new();
+            write(&doc.page(true), &mut out).unwrap();
+            let text = String::from_utf8(out).unwrap();
+            let worse = doc.findings.iter().filter(|finding| finding.counts());
+            assert_eq!(text.lines().count(), worse.count(), "{name}: {text}");
+            for finding in doc.findings.iter().filter(|finding| finding.counts()) {
+                let said = data(finding.message.trim_end_matches('.')).to_lowercase();
+                assert!(text.to_lowercase().contains(&said), "{name}: {said} in {text}");
+            }
+            for line in text.lines() {
+                assert!(
+                    line.starts_with("::error title=") || line.starts_with("::warning title="),
+                    "{name}: {line}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn text_stays_text() {
+        assert_eq!(data("100%\n::error::x"), "100%25\\u{a}\\u{3a}:error\\u{3a}:x");
+        assert_eq!(property("a,line=2:b"), "a%2Cline=2%3Ab");
+    }
+}

@@ -1,0 +1,44 @@
+//! What a person or a program reads: findings, verdicts, the documents, and one renderer per
+//! format.
+
+pub mod accelerators;
+pub mod accepted;
+pub mod brief;
+pub mod budgets;
+pub mod by_namespace;
+pub mod changes;
+pub mod control_plane;
+pub mod drain_plan;
+pub mod drain_report;
+pub mod drill_report;
+pub mod each;
+pub mod evictions;
+pub mod explanation;
+mod first_lines;
+pub mod github;
+pub mod html;
+pub mod leases;
+pub mod losses;
+pub mod markdown;
+pub mod models;
+pub mod names;
+mod next_node;
+pub mod page;
+pub mod placement;
+pub mod plan_script;
+pub mod preflight;
+pub mod prometheus;
+pub mod run;
+pub mod stuck;
+pub mod style;
+pub mod table;
+pub mod terminal;
+pub mod values_lint;
+pub mod verify;
+pub mod view;
+pub mod ways;
+pub mod yaml;
+
+#[cfg(test)]
+#[path = "../../tests/support/documents.rs"]
+pub(crate) mod documents;

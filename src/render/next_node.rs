@@ -1,0 +1,84 @@
+//! When the next node may be drained, by what this drain leaves behind.
+
+use crate::document::codes::Code;
+
+use crate::document::preflight::{DrainPreflight, ReplacementOutcome};
+use crate::document::words::{self, sentence};
+use crate::render::page::{Block, Prose};
+
+/// What the drain leaves behind.
+pub fn blocks(doc: &DrainPreflight) -> Vec<Block> {
+    let after = &doc.after;
+    let list = |items: &[String]| match items {
+        [] if doc.not_assessed.is_empty() => "nothing".to_owned(),
+        [] => "nothing that was read".to_owned(),
+        _ => items.join(", "),
+    };
+    let certain = after.pending.len() <= after.pending_pods.least.try_into().unwrap_or(0);
+    let pending =
+        if certain { "Pending after the drain" } else { "May be Pending after the drain" };
+    let blocks = [
+        Prose::labelled(pending, list(&after.pending)),
+        Prose::labelled("PDBs that allow no eviction", list(&after.exhausted_budgets)),
+        Prose::labelled("Before the next node", sentence(&after.why)),
+    ];
+    blocks.map(Block::from).to_vec()
+}
+
+/// When to check the next node, after a drain that finishes.
+pub fn line(doc: &DrainPreflight) -> Option<Prose> {
+    let nodes = words::nodes(&doc.nodes);
+    let when = match (whole_again(doc), condition(doc)) {
+        _ if doc.after.next_node_may_follow => soon(doc)?,
+        (Some(whole), _) => format!("when {whole} again"),
+        (None, Some(condition)) => format!("after you uncordon {nodes}, once {condition}"),
+        (None, None) => format!("after you uncordon {nodes}"),
+    };
+    Some(Prose::labelled("Next node", format!("run its preflight {when}.")))
+}
+
+/// That a workload is whole again which no uncordon makes whole.
+fn whole_again(doc: &DrainPreflight) -> Option<String> {
+    let loss =
+        doc.losses.iter().find(|loss| loss.after_uncordon.most < loss.before.min(loss.wanted))?;
+    Some(format!("{} is {}/{} Ready", loss.name, loss.before.min(loss.wanted), loss.wanted))
+}
+
+/// What has to hold before the next node is drained, by this drain.
+fn condition(doc: &DrainPreflight) -> Option<String> {
+    let short: Vec<String> = doc
+        .losses
+        .iter()
+        .filter(|loss| loss.after.least < loss.after_uncordon.most)
+        .map(|loss| {
+            format!(
+                "{} is {}/{} Ready",
+                loss.name,
+                loss.after_uncordon.most.min(loss.wanted),
+                loss.wanted
+            )
+        })
+        .collect();
+
+    Some(match (short.as_slice(), doc.after.exhausted_budgets.as_slice()) {
+        ([], [budget, ..]) => format!("PDB {budget} allows an eviction again"),
+        ([], []) if doc.after.pending.is_empty() => return None,
+        ([], []) => "the Pending pods are Ready".to_owned(),
+        ([one], _) => one.clone(),
+        _ => "the Pending pods are Ready".to_owned(),
+    })
+}
+
+/// When the next node may follow, where nothing speaks against it.
+fn soon(doc: &DrainPreflight) -> Option<String> {
+    let mut reboot = doc.reboot.findings.iter();
+    let member = reboot.any(|finding| finding.code == Code::EtcdQuorumAtEdge);
+    match doc.gone().filter(|row| row.replacement.outcome == ReplacementOutcome::Lands).count() {
+        _ if member => {
+            Some(format!("when the etcd member of {} is up again", words::nodes(&doc.nodes)))
+        }
+        0 => None,
+        1 => Some("when the replacement is Ready".to_owned()),
+        _ => Some("when the replacements are Ready".to_owned()),
+    }
+}

@@ -1,0 +1,169 @@
+//! `drain-plan -o sh`: a script that carries the plan out, and may be stopped and run again at any
+//! time.
+//!
+//! The plan is inside a function, which a shell reads whole before it begins: the script may come
+//! through a pipe, and nothing that it starts can take a part of it for its input.
+
+use std::hash::{DefaultHasher, Hasher};
+
+use jiff::Timestamp;
+
+use crate::text::shell::shell_quote;
+
+use crate::document::words::counted;
+use crate::render::drain_plan::{DrainPlan, PlanStep};
+
+/// What does not depend on the plan.
+const FRAME: &str = include_str!("plan_script.sh");
+
+/// Writes the script.
+pub fn script(plan: &DrainPlan) -> String {
+    let read_at = plan.header.observed_at.as_deref();
+    let nodes: usize = plan.steps.iter().map(|step| step.nodes.len()).sum();
+    let plans = [cluster(plan), commands(plan), steps(plan)].concat();
+    let lines = [
+        "#!/bin/sh".to_owned(),
+        format!(
+            "# Drains {} in {}, by the cluster as it was at {}.",
+            counted(nodes, "node"),
+            counted(plan.steps.len(), "step"),
+            read_at.unwrap_or("an unknown time")
+        ),
+        "# It may be stopped, and run again: it goes on where it was.".to_owned(),
+        "#".to_owned(),
+        "#   WORK='ssh $NODE sudo reboot' sh FILE    runs this for each drained node".to_owned(),
+        "#   sh FILE                                 asks you to do the work, and waits for Enter"
+            .to_owned(),
+        "set -eu".to_owned(),
+        String::new(),
+        "# Names the nodes that are done; without this file, each is drained again.".to_owned(),
+        format!("DONE=${{DONE:-drained-{}}}", name(read_at, &plans)),
+        plans,
+    ];
+    lines.join("\n") + FRAME
+}
+
+/// What the notes of this plan are called: those of another plan are not taken for them.
+fn name(read_at: Option<&str>, plans: &str) -> String {
+    // What `kubectl get` writes has no time. Then the time of the plan makes it one of its own.
+    let time = read_at.map_or_else(|| Timestamp::now().to_string(), str::to_owned);
+    let mut hasher = DefaultHasher::new();
+    hasher.write(time.as_bytes());
+    hasher.write(plans.as_bytes());
+    let digits: String = time.chars().filter(char::is_ascii_digit).take(14).collect();
+    format!("{digits}-{:08x}", hasher.finish() >> 32)
+}
+
+/// Which cluster is meant: the same one from beginning to end, whatever the current context becomes
+/// meanwhile.
+fn cluster(plan: &DrainPlan) -> String {
+    let mut text = String::new();
+    let mut flags = plan.kubectl.get(1..).unwrap_or_default().to_vec();
+    for (secret, flag) in [("TOKEN", "--token"), ("PASSWORD", "--password")] {
+        if flags.iter().any(|word| word.starts_with(&format!("{flag}="))) {
+            text.push_str(&format!(
+                "# It is not written down here, as it is a secret.\n: \"${{{secret}:?set {secret} \
+                    to what drain-plan was given as {flag}}}\"\n"
+            ));
+        }
+    }
+    let given = flags.iter().any(|word| {
+        ["--context", "--server"]
+            .iter()
+            .any(|flag| word == flag || word.starts_with(&format!("{flag}=")))
+    });
+    let live = plan.header.source == "live";
+    let context = plan.header.cluster.context.as_deref().filter(|_| live && !given);
+    flags.extend(context.map(|context| format!("--context={}", shell_quote(context))));
+    let kubectl = [&["kubectl".to_owned()], flags.as_slice()].concat().join(" ");
+    let mut shown = shell_quote(&kubectl);
+    if !live && !given {
+        // The plan is of files: the cluster is that of the context when the script begins.
+        text.push_str(&format!(
+            "CONTEXT=$({kubectl} config current-context 2> /dev/null || true)\n"
+        ));
+        flags.push(r#"${CONTEXT:+"--context=$CONTEXT"}"#.to_owned());
+        shown.push_str(r#""${CONTEXT:+ --context=$CONTEXT}""#);
+    }
+    text.push_str(&format!("KUBECTL={shown} # as it is shown, to be pasted\n"));
+    let flags: String = flags.iter().map(|flag| format!(" {flag}")).collect();
+    // A command that a signal must end takes the place of the shell that waits for it.
+    text.push_str(&format!("kube() {{ ${{EXEC-}} kubectl{flags} \"$@\"; }}\n"));
+    for (function, command) in
+        [("preflight", "drain-preflight"), ("control_plane", "control-plane")]
+    {
+        let accepted = match function {
+            "preflight" => format!(" {}{}", drain_flags(plan), accepted(plan)),
+            _ => String::new(),
+        };
+        text.push_str(&format!(
+            "{function}() {{ kubectl gpustack-ha {command} --fail-on unsafe{flags} \
+                \"$@\"{accepted}; }}\n"
+        ));
+    }
+    text
+}
+
+fn drain_flags(plan: &DrainPlan) -> String {
+    plan.flags.iter().map(|flag| shell_quote(flag)).collect::<Vec<_>>().join(" ")
+}
+
+/// The findings that were accepted, as flags.
+fn accepted(plan: &DrainPlan) -> String {
+    let accepted = crate::render::accepted::accepted(&plan.findings).map(|finding| {
+        let object = &finding.object;
+        let namespace =
+            object.namespace.as_ref().map_or_else(String::new, |namespace| format!("{namespace}/"));
+        shell_quote(&format!("--accept={}={namespace}{}", finding.code.as_str(), object.name))
+    });
+    accepted.map(|word| format!(" {word}")).collect()
+}
+
+/// What is drained, and the uids by which these nodes are told from those of another cluster.
+fn commands(plan: &DrainPlan) -> String {
+    let nodes: Vec<&str> =
+        plan.steps.iter().flat_map(|step| &step.nodes).map(String::as_str).collect();
+    let known = plan.baseline.iter().filter(|node| !node.uid.is_empty());
+    let uids: Vec<String> = known.map(|node| format!("{}={}", node.node, node.uid)).collect();
+    format!(
+        "drain() {{ kube drain \"$@\" {}; }}\nNODES={}\nUIDS={}\n",
+        drain_flags(plan),
+        shell_quote(&nodes.join(" ")),
+        shell_quote(&uids.join(" "))
+    )
+}
+
+/// The steps, in a function.
+fn steps(plan: &DrainPlan) -> String {
+    let kubectl = format!("{} ", plan.kubectl.join(" "));
+    let mut text = "\nplan() {\n".to_owned();
+    for step in &plan.steps {
+        text.push_str(&one(step, &kubectl));
+    }
+    for node in &plan.blocked {
+        let line = format!("left out: {} ({})", node.node, node.why);
+        text.push_str(&format!("  say {}\n", shell_quote(&crate::text::harmless(&line, false))));
+    }
+    text.push_str(&format!("  LEFT_OUT={}\n}}\n\n", plan.blocked.len()));
+    text
+}
+
+fn one(step: &PlanStep, kubectl: &str) -> String {
+    let nodes: Vec<String> = step.nodes.iter().map(|node| shell_quote(node)).collect();
+    let nodes = nodes.join(" ");
+    let members = if step.asks_members { "members" } else { "" };
+    let mut text = format!(
+        "  # Step {number}, evictions: {}.\n  if done_before {nodes}; then\n    say 'step \
+            {number} was done before'\n  else\n    step '{members}' {nodes}\n  fi\n",
+        step.evictions,
+        number = step.number,
+    );
+    for (index, wait) in step.waits.iter().enumerate() {
+        if index == 0 {
+            text.push_str("  say 'waiting until what was evicted is Ready again'\n");
+        }
+        let words = wait.strip_prefix(kubectl).unwrap_or(wait);
+        text.push_str(&format!("  run kube {words}\n"));
+    }
+    text
+}

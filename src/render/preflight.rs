@@ -1,0 +1,454 @@
+//! The page of a drain preflight: the verdict and its reason, then what to do, then the evidence.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::outcome::DrainOutcome;
+
+use crate::document::hindrance::Hindrance;
+use crate::document::preflight::{
+    Action, DrainPreflight, EvictionRow, LeaderRow, ServedKind, UnservedRow, Until, WorkloadLoss,
+};
+use crate::document::words::{self, NAMED, some_of};
+use crate::render::page::{self, Block, Item, Page, Prose, Report};
+use crate::render::style::Tint;
+use crate::render::table::{Cell, Table};
+use crate::render::{evictions, first_lines, losses, models, next_node, terminal, ways};
+
+/// How much a page shows below its first lines and their commands, which it always has.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct Detail {
+    /// Findings with their reasons.
+    in_full: usize,
+    /// Findings in all.
+    findings: usize,
+    /// Rows of the table of pods; 0 leaves out all tables.
+    rows: usize,
+}
+
+const WIDE: Detail = Detail { in_full: usize::MAX, findings: usize::MAX, rows: usize::MAX };
+const LEAST: Detail = Detail { in_full: 0, findings: 0, rows: 0 };
+
+/// The first that fits on one screen is shown.
+const LESS_AND_LESS: [Detail; 6] = [
+    Detail { in_full: 3, findings: 8, rows: 10 },
+    Detail { in_full: 1, findings: 5, rows: 10 },
+    Detail { in_full: 1, findings: 4, rows: 3 },
+    Detail { in_full: 1, findings: 3, rows: 0 },
+    Detail { in_full: 1, findings: 1, rows: 0 },
+    Detail { in_full: 0, findings: 1, rows: 0 },
+];
+
+impl Report for DrainPreflight {
+    fn page(&self, wide: bool) -> Page {
+        if wide {
+            return page(self, WIDE);
+        }
+        let mut pages = LESS_AND_LESS.into_iter().map(|detail| page(self, detail));
+        pages.find(terminal::fits_on_one_screen).unwrap_or_else(|| page(self, LEAST))
+    }
+
+    /// The pods that go, in the order in which they go; without namespaces, as kubectl's `-o name`.
+    fn names(&self) -> Vec<String> {
+        evictions::in_order(self)
+            .into_iter()
+            .filter(|row| row.action.goes())
+            .map(|row| format!("pod/{}", row.pod))
+            .collect()
+    }
+
+    fn findings(&self) -> Option<&[Finding]> {
+        Some(&self.findings)
+    }
+
+    fn script(&self) -> Option<String> {
+        ways::script(self)
+    }
+}
+
+impl DrainPreflight {
+    /// The pods that go.
+    pub fn gone(&self) -> impl Iterator<Item = &EvictionRow> {
+        self.evictions.iter().filter(|row| row.action.goes())
+    }
+
+    /// The pods that are evicted unless what may stop that does.
+    pub fn leaving(&self) -> impl Iterator<Item = &EvictionRow> {
+        self.evictions.iter().filter(|row| {
+            row.action.goes()
+                || matches!(row.action, Action::Stuck | Action::Fail)
+                    && row.certainty == Certainty::Possible
+        })
+    }
+
+    /// Namespace of the install.
+    pub fn home(&self) -> Option<&str> {
+        self.header.install.as_ref().map(|install| install.namespace.as_str())
+    }
+
+    /// The finding that decides the verdict.
+    pub fn worst(&self) -> Option<&Finding> {
+        Finding::deciding(&self.findings)
+    }
+}
+
+fn page(doc: &DrainPreflight, detail: Detail) -> Page {
+    let wide = detail == WIDE;
+    let headline = first_lines::headline(doc, wide);
+    let mut said = headline.notes.iter().fold(headline.text.clone(), |all, note| all + &note.text);
+    let mut page = Page::new(format!("Drain of {}", words::nodes(&doc.nodes)));
+    page.section("", [headline.into(), Block::Loads(doc.node_loads.clone())]);
+    let go_ahead = doc.worst().is_none() && doc.header.provided.is_none();
+    if go_ahead {
+        page.section("", ways::commands(doc, &ways::plain(doc)));
+    }
+    page.section("Way out", ways::blocks(doc, wide));
+    let fix = first_lines::to_fix(doc).map(|finding| &finding.remedy);
+    if wide || detail.in_full > 0 && fix.is_none_or(|fix| fix.command.is_none()) {
+        // What a finding says stands there, with its own fix.
+        let new =
+            |reason: &&Hindrance| doc.findings.iter().all(|finding| finding.message != reason.why);
+        page.section(
+            "Way out",
+            ways::why_not(doc.no_way_out.iter().filter(new), doc.ways.is_empty(), wide),
+        );
+        said.extend(doc.no_way_out.iter().filter(new).take(2).map(Hindrance::to_string));
+    }
+    let (items, rest) = entries(doc, &said, detail);
+    said.extend(items.iter().flat_map(|item| item.facts.iter().chain([&item.message])).cloned());
+
+    let changed = doc.ways.first().is_some_and(|way| !way.as_it_is) && !items.is_empty();
+    let label = changed.then(|| Prose::text("Without these commands:").into());
+    let items = (!items.is_empty()).then_some(Block::Findings(items));
+    page.section("Findings", label.into_iter().chain(items).chain(rest.map(Block::from)));
+    if let Some(fix) = fix.filter(|_| !wide) {
+        page.fix_on_top(fix);
+    }
+    if detail.rows > 0 {
+        page.section("Nodes", [nodes(doc, wide).into()]);
+        page.section("Models", models::blocks(&doc.models, &doc.moving, wide));
+    }
+    if detail != LEAST {
+        page.section("Pods", evictions::blocks(doc, &said, detail.rows, wide));
+    }
+    if wide {
+        page.section("No endpoints", [unserved(doc).into()]);
+        page.section("Leaders", [leaders(doc).into()]);
+        page.section("Afterwards", next_node::blocks(doc));
+    }
+    page.not_assessed(&doc.not_assessed);
+    // Nothing is created where no pod goes.
+    let idle = doc.gone().count() == 0 && doc.worst().is_none();
+    let assumed = doc.header.assumed.iter().filter(|assumed| assumed.given || !idle);
+    page.assumed(&assumed.cloned().collect::<Vec<_>>());
+    let shown = match doc.ways.first() {
+        Some(way) => !wide || way.drain_command == doc.drain_command,
+        None => go_ahead || fix.is_some_and(|fix| fix.command.as_ref() == Some(&doc.drain_command)),
+    };
+    if !shown {
+        let label = "Predicted for".to_owned();
+        page.section("", [Block::Command { label, command: doc.drain_command.clone() }]);
+    }
+    page
+}
+
+/// The findings, first that of the first line; and a line on those that are left out.
+fn entries(doc: &DrainPreflight, said: &str, detail: Detail) -> (Vec<Item>, Option<Prose>) {
+    if detail == WIDE {
+        return (page::items(doc.findings.iter().collect(), said, true), None);
+    }
+    let lead = first_lines::lead(doc);
+    let mut others = Vec::from_iter(doc.findings.iter().filter(|finding| Some(*finding) != lead));
+    // The first of several alike stands for all, so it is the one with the worst loss.
+    others.sort_by_key(|finding| {
+        (Reverse(finding.severity), doc.losses.iter().position(|loss| loss.is(finding)))
+    });
+    let news = lead.into_iter().chain(others).filter(|finding| is_news(doc, finding, said));
+    let mut items = page::items(news.collect(), said, false);
+    items.extend(losses::items(doc));
+    let leads = |item: &Item| {
+        lead.is_some_and(|lead| (lead.code, lead.severity) == (item.code, item.severity))
+    };
+    items.sort_by_key(|item| (!leads(item), Reverse(item.severity), item.accepted));
+    let rest = items.split_off(items.len().min(detail.findings));
+    for (place, item) in items.iter_mut().enumerate() {
+        if words::says(said, &item.message) {
+            item.message.clear();
+        }
+        item.facts.retain(|fact| !words::says(said, fact));
+        // A way out is the fix of all findings.
+        if place >= detail.in_full || !doc.ways.is_empty() {
+            (item.remedy, item.commands) = Default::default();
+        }
+        if place >= detail.in_full {
+            (item.why, item.facts, item.explain) = Default::default();
+        }
+    }
+    let codes = BTreeSet::from_iter(rest.iter().map(|item| item.code.as_str().to_owned()));
+    let more = format!("More findings with -o wide: {}.", some_of(&Vec::from_iter(codes), NAMED));
+    (items, (!rest.is_empty()).then(|| Prose::text(more)))
+}
+
+/// Whether a finding says something that no other part of the page does.
+fn is_news(doc: &DrainPreflight, finding: &Finding, said: &str) -> bool {
+    let worse = |other: &Finding| other.counts() && other.object == finding.object;
+    match finding.code {
+        _ if losses::told(doc, finding) => false,
+        _ if finding.severity > Severity::Info => true,
+        Code::DaemonSetPods | Code::NodeAlreadyCordoned | Code::SingleReplica => false,
+        Code::LocalData => true,
+        Code::ServiceUnserved => !doc.losses.iter().any(WorkloadLoss::is_down),
+        _ => !words::says(said, &finding.message) && !doc.findings.iter().any(worse),
+    }
+}
+
+/// Node by node, where there are several.
+fn nodes(doc: &DrainPreflight, wide: bool) -> Table {
+    let mut table = Table::new(&["NODE", "OUTCOME", "WHY"], 2);
+    let nodes = &doc.drain.per_node;
+    let news = wide || doc.drain.outcome != DrainOutcome::Finishes;
+    for node in nodes.iter().filter(|_| news && nodes.len() > 1) {
+        let outcome = match node.certainty {
+            Certainty::Certain => node.outcome.as_str().to_owned(),
+            Certainty::Possible => format!("{} (possible)", node.outcome.as_str()),
+        };
+        let tint = (node.outcome != DrainOutcome::Finishes).then_some(Tint::Bad);
+        table.push(
+            vec![
+                Cell::new(&node.node),
+                Cell::new(outcome).tinted(tint),
+                Cell::new(node.why.as_deref().filter(|why| **why != doc.drain.why).unwrap_or("-")),
+            ],
+            vec![],
+        );
+    }
+    table
+}
+
+fn unserved(doc: &DrainPreflight) -> Table {
+    let mut table = Table::new(&["NO ENDPOINTS", "UNTIL", "SERVICE"], 1);
+    for row in &doc.unserved {
+        let blast = (!row.blast.is_empty())
+            .then(|| format!("rejected until then: {}", row.blast.join("; ")));
+        let name = format!("{}/{}", served(row.what), row.name);
+        let service = row.service.as_deref().unwrap_or_default();
+        let tint = (row.until != Until::Already)
+            .then_some(if row.certainty == Certainty::Certain { Tint::Bad } else { Tint::Risk });
+        table.push(
+            vec![Cell::new(name), Cell::new(until(row)).tinted(tint), Cell::new(service)],
+            Vec::from_iter(blast),
+        );
+    }
+    table
+}
+
+fn leaders(doc: &DrainPreflight) -> Table {
+    let mut table = Table::new(&["LEADER OF", "GAP", "HOLDER", "SUCCESSORS"], 3);
+    for row in &doc.leaders {
+        let lease = if doc.home() == Some(&row.namespace) {
+            row.lease.clone()
+        } else {
+            format!("{}/{}", row.namespace, row.lease)
+        };
+        let cells = [lease, gap(row), row.holder.clone(), row.successors.join(", ")];
+        table.push(cells.into_iter().map(Cell::new).collect(), vec![]);
+    }
+    table
+}
+
+const fn served(what: ServedKind) -> &'static str {
+    match what {
+        ServedKind::Webhook => "webhook",
+        ServedKind::ApiService => "apiservice",
+        ServedKind::Conversion => "conversion",
+        ServedKind::Service => "service",
+    }
+}
+
+fn until(row: &UnservedRow) -> String {
+    let mut text = match row.until {
+        Until::Already => "already down before the drain",
+        Until::ReplacementReady => "its replacement is Ready",
+        Until::Uncordon => "you uncordon the node",
+        Until::Never => "you fix it",
+    }
+    .to_owned();
+    if row.deadlock {
+        text.push_str(", deadlock");
+    }
+    if row.certainty == Certainty::Possible {
+        text.push_str(" (possible)");
+    }
+    text
+}
+
+fn gap(row: &LeaderRow) -> String {
+    match row.gap_seconds {
+        [shortest, longest] if shortest == longest => format!("{longest} s"),
+        [shortest, longest] => format!("{shortest} to {longest} s"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::documents;
+    use super::super::style::Style;
+
+    use super::*;
+    use crate::document::finding::{Severity, Verdict};
+    use crate::text::width;
+
+    fn shown(doc: &DrainPreflight, columns: usize, wide: bool) -> String {
+        let style = Style { color: false, width: columns, ascii: false, headers: true };
+        let mut out = Vec::new();
+        terminal::write(&doc.page(wide), &style, &mut out).unwrap();
+        String::from_utf8(out).unwrap()
+    }
+
+    #[test]
+    fn looks() {
+        for (name, doc) in documents::all() {
+            for columns in [60, 100, 200] {
+                insta::assert_snapshot!(format!("{name}-{columns}"), shown(&doc, columns, false));
+            }
+        }
+        for (name, doc) in [("hangs", documents::hangs()), ("at-risk", documents::at_risk())] {
+            insta::assert_snapshot!(format!("{name}-wide"), shown(&doc, 200, true));
+            insta::assert_snapshot!(format!("{name}-piped"), shown(&doc, usize::MAX, false));
+        }
+    }
+
+    #[test]
+    fn no_line_is_wider_than_the_terminal() {
+        for (name, doc) in documents::all() {
+            for columns in (50..=240).step_by(7).chain([60, 100, 200]) {
+                for wide in [false, true] {
+                    for line in shown(&doc, columns, wide).lines() {
+                        // One argument of a command may be longer: cut, it could not be pasted.
+                        let alone = !line.trim().trim_end_matches(" \\").contains(' ')
+                            && (columns < 60 || line.contains('\''));
+                        assert!(alone || width(line) <= columns, "{name} at {columns}: {line}");
+                    }
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn hostile_text_cannot_act() {
+        let doc = documents::hostile();
+        for wide in [false, true] {
+            let text = shown(&doc, 100, wide);
+            assert!(
+                text.chars().all(|character| character == '\n' || crate::text::is_plain(character)),
+                "{text:?}"
+            );
+            assert!(!text.lines().any(|line| line.trim_start().starts_with("SAFE")));
+        }
+    }
+
+    #[test]
+    fn colour_and_ascii_change_no_word() {
+        for (_, doc) in documents::all() {
+            let plain = shown(&doc, 100, false);
+            let mut out = Vec::new();
+            terminal::write(
+                &doc.page(false),
+                &Style { color: true, width: 100, ascii: false, headers: true },
+                &mut out,
+            )
+            .unwrap();
+            let colored = String::from_utf8(out).unwrap();
+            assert_ne!(colored, plain);
+            assert_eq!(anstream::adapter::strip_str(&colored).to_string(), plain);
+            let mut out = Vec::new();
+            terminal::write(
+                &doc.page(false),
+                &Style { color: false, width: 100, ascii: true, headers: true },
+                &mut out,
+            )
+            .unwrap();
+            assert!(out.is_ascii());
+        }
+    }
+
+    #[test]
+    fn what_stays_is_counted() {
+        let mut doc = documents::safe();
+        doc.evictions.retain(|row| row.action == Action::Keep);
+        let text = shown(&doc, 100, false);
+        assert!(text.contains("4 DaemonSet pods and 3 static pods stay."), "{text}");
+    }
+
+    #[test]
+    fn what_was_not_read_is_not_counted_as_nothing() {
+        let text = shown(&documents::unknown(), usize::MAX, false);
+        assert!(!text.contains("every workload") && !text.contains("recreated"), "{text}");
+        assert!(
+            text.contains(
+                "missing permission: list poddisruptionbudgets.policy in namespace team-a\n"
+            ),
+            "{text}"
+        );
+    }
+
+    #[test]
+    fn many_evictions_stay_readable() {
+        let mut doc = documents::hangs();
+        for app in 0..40 {
+            for replica in 0..5 {
+                doc.evictions.push(documents::evicted(
+                    &format!("team-{}", app % 3),
+                    &format!("web-{app}"),
+                    &replica.to_string(),
+                    "",
+                    &["cp-2"],
+                ));
+            }
+        }
+        let text = shown(&doc, 100, false);
+        assert!(
+            text.contains("202 pods are evicted. 4 DaemonSet pods and 3 static pods stay."),
+            "{text}"
+        );
+        assert!(text.contains("blocked") && text.lines().count() <= 40, "{text}");
+        assert_eq!(shown(&doc, 200, true).matches("web-39-").count(), 5);
+    }
+
+    #[test]
+    fn each_code_is_explained_once() {
+        let mut doc = documents::at_risk();
+        let first = doc.findings[0].clone();
+        for severity in [Severity::Unsafe, Severity::AtRisk, Severity::AtRisk, Severity::Info] {
+            doc.findings.push(Finding { severity, ..first.clone() });
+        }
+        for wide in [false, true] {
+            let text = shown(&doc, 100, wide);
+            assert_eq!(text.matches("explain host-port-collision").count(), 1, "{text}");
+        }
+    }
+
+    #[test]
+    fn a_verdict_and_its_reason_come_first() {
+        let first =
+            |doc: &DrainPreflight| shown(doc, usize::MAX, false).lines().next().unwrap().to_owned();
+        let mut doc = documents::hangs();
+        assert_eq!(
+            first(&doc),
+            "UNSAFE   Draining cp-1 hangs: kueue-manager-pdb wants 2 of Kueue's 2 replicas and \
+                never allows an eviction."
+        );
+        doc.drain.certainty = Certainty::Possible;
+        assert!(first(&doc).starts_with("UNSAFE   Draining cp-1 may hang: "));
+        (doc.drain.outcome, doc.drain.certainty) = (DrainOutcome::Finishes, Certainty::Certain);
+        assert!(
+            first(&doc).starts_with("UNSAFE   Draining cp-1 finishes, but kueue-manager-pdb wants")
+        );
+        doc.findings.clear();
+        doc.verdict = Verdict::Safe;
+        doc.nodes = (1..=4).map(|index| format!("cp-{index}")).collect();
+        assert!(first(&doc).starts_with("SAFE     Draining 4 nodes finishes: "));
+    }
+}

@@ -1,0 +1,236 @@
+//! `-o prometheus`: what alerts can ask, in Prometheus' text format.
+//!
+//! Of each node there is a series for its verdict, one for the drain's outcome, and one for each
+//! code that decides the verdict: never more than nodes times codes, however many pods there are.
+
+use std::collections::BTreeMap;
+use std::io::{self, Write};
+
+use jiff::Timestamp;
+
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, Severity, Verdict};
+use crate::text::harmless;
+
+use crate::document::preflight::Header;
+use crate::render::each::DrainPreflights;
+use crate::render::stuck::StuckNodes;
+use crate::render::verify::Verification;
+
+/// A gauge with its series.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Metric {
+    name: &'static str,
+    help: &'static str,
+    series: Vec<Series>,
+}
+
+/// Labels, and the value.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Series {
+    labels: Vec<(&'static str, String)>,
+    value: i64,
+}
+
+/// The drain of each node.
+pub fn drains(doc: &DrainPreflights) -> Vec<Metric> {
+    let rows = || doc.nodes.iter();
+    let verdict = |node: &str| rows().find(|row| row.node == node).map(|row| row.verdict);
+    vec![
+        Metric {
+            name: "gpustack_ha_drain_verdict",
+            help: "Verdict on draining the node alone, as a label.",
+            series: rows()
+                .map(|row| one([("node", row.node.as_str()), ("verdict", row.verdict.as_str())]))
+                .collect(),
+        },
+        Metric {
+            name: "gpustack_ha_drain_outcome",
+            help: "How kubectl drain of the node alone ends in the worst case, and whether it \
+                always does.",
+            series: rows()
+                .map(|row| {
+                    one([
+                        ("node", row.node.as_str()),
+                        ("outcome", row.outcome.as_str()),
+                        ("certainty", row.certainty.as_str()),
+                    ])
+                })
+                .collect(),
+        },
+        Metric {
+            name: "gpustack_ha_drain_cause",
+            help: "How many objects give the node its verdict for this reason. The labels name \
+                the first.",
+            series: causes(&doc.findings, |finding| verdict(finding.node.as_deref()?)),
+        },
+        read_at(&doc.header),
+    ]
+}
+
+/// The nodes that somebody drains now.
+pub fn held(doc: &StuckNodes) -> Vec<Metric> {
+    let series = doc.nodes.iter().map(|node| {
+        let (state, by) = (node.state.as_str(), node.by.unwrap_or_default());
+        one([("node", node.node.as_str()), ("state", state), ("by", by)])
+    });
+    vec![
+        Metric {
+            name: "gpustack_ha_node_held",
+            help: "A node that is cordoned, being drained or deleted; how far that is, and who \
+                does it, as labels.",
+            series: series.collect(),
+        },
+        read_at(&doc.header),
+    ]
+}
+
+/// The install, or every workload.
+pub fn verification(doc: &Verification) -> Vec<Metric> {
+    let survives = doc
+        .survives_any_node
+        .map(|survives| Series { labels: Vec::new(), value: i64::from(survives) });
+    vec![
+        Metric {
+            name: "gpustack_ha_verify_verdict",
+            help: "Verdict of verify, as a label.",
+            series: vec![one([("verdict", doc.verdict.as_str())])],
+        },
+        Metric {
+            name: "gpustack_ha_verify_survives_any_node",
+            help: "Whether the installation survives the loss of any one node. Absent where \
+                that is not known.",
+            series: survives.into_iter().collect(),
+        },
+        Metric {
+            name: "gpustack_ha_verify_cause",
+            help: "How many objects give verify its verdict for this reason. The labels name \
+                the first.",
+            series: causes(&doc.findings, |_| Some(doc.verdict)),
+        },
+        read_at(&doc.header),
+    ]
+}
+
+/// A series for each node and code among the findings that are as bad as the verdict.
+fn causes(findings: &[Finding], verdict: impl Fn(&Finding) -> Option<Verdict>) -> Vec<Series> {
+    let mut series: BTreeMap<(Option<&str>, Code), Series> = BTreeMap::new();
+    for finding in findings.iter().filter(|finding| !finding.accepted) {
+        let decides = finding.severity > Severity::Info
+            && verdict(finding)
+                .is_some_and(|verdict| verdict.as_str() == finding.severity.as_str());
+        if !decides {
+            continue;
+        }
+        let first = || {
+            let object = &finding.object;
+            let node = finding.node.iter().map(|node| ("node", node.clone()));
+            let rest = [
+                ("code", finding.code.as_str().to_owned()),
+                ("namespace", object.namespace.clone().unwrap_or_default()),
+                ("object", format!("{}/{}", object.kind.to_lowercase(), object.name)),
+            ];
+            Series { labels: node.chain(rest).collect(), value: 0 }
+        };
+        series.entry((finding.node.as_deref(), finding.code)).or_insert_with(first).value += 1;
+    }
+    series.into_values().collect()
+}
+
+/// When the cluster was read, so that an alert can tell of old numbers.
+fn read_at(header: &Header) -> Metric {
+    let time = header.observed_at.as_ref().and_then(|time| time.parse::<Timestamp>().ok());
+    let series = time.map(|time| Series { labels: Vec::new(), value: time.as_second() });
+    Metric {
+        name: "gpustack_ha_read_timestamp_seconds",
+        help: "When the cluster was read.",
+        series: series.into_iter().collect(),
+    }
+}
+
+fn one<const LABELS: usize>(labels: [(&'static str, &str); LABELS]) -> Series {
+    Series { labels: labels.map(|(name, value)| (name, value.to_owned())).to_vec(), value: 1 }
+}
+
+/// Writes the metrics that have a series
+/// (`prometheus/docs`, `content/docs/instrumenting/exposition_formats.md`).
+///
+/// # Errors
+/// What writing fails with.
+pub fn write(metrics: &[Metric], out: &mut dyn Write) -> io::Result<()> {
+    for Metric { name, help, series } in metrics.iter().filter(|metric| !metric.series.is_empty()) {
+        writeln!(out, "# HELP {name} {help}\n# TYPE {name} gauge")?;
+        for Series { labels, value } in series {
+            let labels: Vec<String> = labels
+                .iter()
+                .map(|(name, value)| format!("{name}=\"{}\"", escaped(value)))
+                .collect();
+            let labels =
+                if labels.is_empty() { String::new() } else { format!("{{{}}}", labels.join(",")) };
+            writeln!(out, "{name}{labels} {value}")?;
+        }
+    }
+    Ok(())
+}
+
+/// The value of a label. What could end it or act on a terminal is escaped.
+fn escaped(value: &str) -> String {
+    harmless(value, false).replace('\\', "\\\\").replace('"', "\\\"")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::checks::{finding, object};
+    use crate::document::finding::Certainty;
+
+    fn text(metrics: &[Metric]) -> String {
+        let mut out = Vec::new();
+        write(metrics, &mut out).unwrap();
+        String::from_utf8(out).unwrap()
+    }
+
+    #[test]
+    fn there_is_one_series_for_each_node_and_code() {
+        let of = |node: &str, name: &str, severity| {
+            let about = object("Deployment", "shop", name);
+            let mut item =
+                finding(Code::SingleReplica, severity, Certainty::Certain, about, "it goes");
+            item.node = Some(node.to_owned());
+            item
+        };
+        let mut accepted = of("n2", "c", Severity::AtRisk);
+        accepted.accepted = true;
+        let findings = [
+            of("n1", "a", Severity::AtRisk),
+            of("n1", "b", Severity::AtRisk),
+            of("n2", "a", Severity::AtRisk),
+            of("n2", "d", Severity::Unsafe),
+            accepted,
+        ];
+        let verdict = |finding: &Finding| match finding.node.as_deref() {
+            Some("n1") => Some(Verdict::AtRisk),
+            _ => Some(Verdict::Unsafe),
+        };
+        let series = causes(&findings, verdict);
+        let metric = Metric { name: "cause", help: "Why.", series };
+        assert_eq!(
+            text(&[metric]),
+            "# HELP cause Why.\n# TYPE cause gauge\n\
+             cause{node=\"n1\",code=\"single-replica\",namespace=\"shop\",object=\"deployment/a\"} 2\n\
+             cause{node=\"n2\",code=\"single-replica\",namespace=\"shop\",object=\"deployment/d\"} 1\n"
+        );
+    }
+
+    #[test]
+    fn no_name_ends_its_label() {
+        let series = vec![one([("node", "a\"} 1\nother{x=\"\\")])];
+        let lines = text(&[Metric { name: "m", help: "", series }]);
+        assert_eq!(lines.lines().last(), Some("m{node=\"a\\\"} 1\\\\u{a}other{x=\\\"\\\\\"} 1"));
+    }
+
+    #[test]
+    fn a_metric_without_series_is_left_out() {
+        assert_eq!(text(&[Metric { name: "m", help: "", series: vec![] }]), "");
+    }
+}

@@ -1,0 +1,360 @@
+//! `stuck`: the document, and how a person reads it.
+
+use serde::Serialize;
+
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, NotAssessed, Severity, Verdict};
+use crate::document::outcome::DrainOutcome;
+
+use crate::text::shell::shell_quote;
+
+use crate::document::hindrance::Hindrance;
+use crate::document::preflight::{Header, Way};
+use crate::document::words::{NAMED, counted, sentence, some_of, span};
+use crate::render::accepted::{accepted, reminder};
+use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO};
+use crate::render::prometheus::{self, Metric};
+use crate::render::style::Tint;
+use crate::render::table::{Cell, NONE, Table};
+use crate::render::ways::{self, command};
+
+/// What `stuck` prints.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct StuckNodes {
+    #[serde(flatten)]
+    pub header: Header,
+    pub verdict: Verdict,
+    /// The nodes that are cordoned, tainted by who drains them, or being deleted; first those that are
+    /// stuck.
+    pub nodes: Vec<HeldNode>,
+    /// Why nodes are stuck, and which were forgotten, worst first.
+    pub findings: Vec<Finding>,
+    pub not_assessed: Vec<NotAssessed>,
+}
+
+/// How far the drain of a node is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum HeldState {
+    /// A pod does not go, or may not.
+    Stuck,
+    /// Whether one does cannot be told.
+    Unknown,
+    /// Nothing is left, and the node still takes no pods.
+    Forgotten,
+    /// Pods are left that could go, and none of them is ending.
+    BrokenOff,
+    /// Pods are ending, and nothing holds the others.
+    Draining,
+    /// Nothing is left, and the work on it may go on.
+    Drained,
+}
+
+impl HeldState {
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Stuck => "stuck",
+            Self::Unknown => "unknown",
+            Self::Forgotten => "forgotten",
+            Self::BrokenOff => "broken-off",
+            Self::Draining => "draining",
+            Self::Drained => "drained",
+        }
+    }
+}
+
+/// A node that somebody holds.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct HeldNode {
+    pub node: String,
+    /// How far its drain is.
+    pub state: HeldState,
+    /// How it is held: cordoned, tainted, being deleted.
+    pub how: Vec<String>,
+    /// Who holds it, as `--by` has it; `null` where that is not known.
+    pub by: Option<&'static str>,
+    /// Who holds it, in words; `null` where that is not known.
+    pub who: Option<String>,
+    /// Since when; `null` where that is not known.
+    pub since: Option<String>,
+    /// The same in seconds before the reading.
+    #[serde(skip)]
+    pub seconds: Option<i64>,
+    /// When the drainer stops waiting by itself; `null` where it does not, or that is not known.
+    pub gives_up: Option<GivesUp>,
+    /// The pods that are left, without those that stay.
+    pub left: Vec<LeftPod>,
+    /// Ways out, the best first.
+    pub ways: Vec<Way>,
+    /// What makes one without downtime impossible.
+    pub no_way_out: Vec<Hindrance>,
+}
+
+/// The end of a drainer's patience.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct GivesUp {
+    /// When.
+    pub at: String,
+    /// `deletes-pods`, `leaves-out` or `fails`.
+    pub then: &'static str,
+    /// The same in seconds after the reading.
+    #[serde(skip)]
+    pub seconds: Option<i64>,
+}
+
+impl GivesUp {
+    /// In a line of the table.
+    fn told(&self, node: &HeldNode) -> String {
+        let when = match self.seconds {
+            Some(seconds) => format!("in {}", span(seconds)),
+            None => format!("at {}", self.at),
+        };
+        let what = match self.then {
+            "deletes-pods" => "deletes them anyway",
+            "leaves-out" => "leaves the node out",
+            _ => "fails",
+        };
+        format!("{} {what} {when}", node.who.as_deref().unwrap_or("it"))
+    }
+}
+
+/// A pod that a drain has still to move.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct LeftPod {
+    pub namespace: String,
+    pub pod: String,
+    /// Whether it is ending.
+    pub terminating: bool,
+    /// Why it does not go; `null` where it can.
+    pub why: Option<String>,
+}
+
+impl Report for StuckNodes {
+    fn page(&self, wide: bool) -> Page {
+        let mut page = Page::new("Nodes being drained");
+        page.section("", [headline(self, wide).into()]);
+        page.section("Nodes", nodes(self, wide));
+        for node in self.nodes.iter().filter(|node| node.state == HeldState::Stuck) {
+            page.section("Way out", way_out(node, wide));
+        }
+        page.section("Forgotten", fixes(self));
+        if wide {
+            page.findings(&self.findings, "", wide);
+        }
+        page.not_assessed(&self.not_assessed);
+        if !self.nodes.is_empty() {
+            page.assumed(&self.header.assumed);
+        }
+        page
+    }
+
+    /// The nodes, first those that are stuck.
+    fn names(&self) -> Vec<String> {
+        self.nodes.iter().map(|node| format!("node/{}", node.node)).collect()
+    }
+
+    fn metrics(&self) -> Option<Vec<Metric>> {
+        Some(prometheus::held(self))
+    }
+
+    fn findings(&self) -> Option<&[Finding]> {
+        Some(&self.findings)
+    }
+}
+
+fn of(doc: &StuckNodes, state: HeldState) -> Vec<String> {
+    let nodes = doc.nodes.iter().filter(|node| node.state == state);
+    nodes.map(|node| node.node.clone()).collect()
+}
+
+fn headline(doc: &StuckNodes, wide: bool) -> Headline {
+    let (stuck, forgotten) = (of(doc, HeldState::Stuck), of(doc, HeldState::Forgotten));
+    let (unknown, broken) = (of(doc, HeldState::Unknown), of(doc, HeldState::BrokenOff));
+    let reason = doc.findings.iter().find(|finding| finding.node.as_ref() == stuck.first());
+    let mut said = Vec::new();
+    match (stuck.as_slice(), reason) {
+        ([], _) => {}
+        ([only], Some(reason)) => {
+            let is = if reason.certainty == Certainty::Certain { "is" } else { "may be" };
+            said.push(format!("{only} {is} stuck: {}", reason.message));
+        }
+        _ => said.push(format!(
+            "{} are stuck: {}",
+            counted(stuck.len(), "node"),
+            some_of(&stuck, NAMED)
+        )),
+    }
+    let mut more = |nodes: &[String], one: &str, many: &str| match nodes {
+        [] => {}
+        [only] => said.push(format!("{only} {one}")),
+        several => said.push(format!("{} {many}", some_of(several, NAMED))),
+    };
+    let goes_on = doc
+        .header
+        .provided
+        .as_ref()
+        .filter(|provided| provided.outcome == Some(DrainOutcome::Finishes));
+    match goes_on {
+        Some(provided) => {
+            let can = format!("can be drained, provided that {}", provided.conditions());
+            more(&unknown, &can, &can);
+        }
+        None => more(&unknown, "may be stuck", "may be stuck"),
+    }
+    more(&forgotten, "is drained and still cordoned", "are drained and still cordoned");
+    more(&broken, "is cordoned, but no pod leaves it", "are cordoned, but no pod leaves them");
+    let text = match said.as_slice() {
+        [] if doc.nodes.is_empty() => "No node is cordoned, or being drained or deleted".to_owned(),
+        [] => format!(
+            "No drain is stuck. {} in progress",
+            match doc.nodes.len() {
+                1 => "One is".to_owned(),
+                several => format!("{several} are"),
+            }
+        ),
+        said => said.join(". "),
+    };
+    let mut notes = Vec::new();
+    if let Some(text) = reminder(&doc.findings).or(to_do(doc)) {
+        notes.push(Prose::labelled(TO_DO, text));
+    }
+    notes.extend(page::origin(&doc.header, wide).map(Prose::text));
+    Headline {
+        verdict: doc.verdict,
+        accepted: accepted(&doc.findings).next().is_some(),
+        text: sentence(&text),
+        notes,
+    }
+}
+
+fn to_do(doc: &StuckNodes) -> Option<String> {
+    let stuck = || doc.nodes.iter().filter(|node| node.state == HeldState::Stuck);
+    if stuck().any(|node| !node.ways.is_empty()) {
+        let first = ways::repair_first(&doc.findings).unwrap_or_default();
+        return Some(format!("{first}run the commands below. The drain then continues."));
+    }
+    let open = doc.findings.iter().find(|finding| finding.severity > Severity::Info);
+    if let Some(finding) = open {
+        return Some(finding.remedy.to_do());
+    }
+    let broken = of(doc, HeldState::BrokenOff);
+    let node = broken.first()?;
+    Some(format!("drain {node} once more, or uncordon it: nothing holds its pods."))
+}
+
+/// With more nodes only those that need something are shown.
+const MANY: usize = 10;
+
+fn nodes(doc: &StuckNodes, wide: bool) -> Vec<Block> {
+    let mut table = Table::new(&["NODE", "STATE", "SINCE", "BY", "PODS LEFT"], 3);
+    let all = wide || doc.nodes.len() <= MANY;
+    let shown = |node: &&HeldNode| all || node.state <= HeldState::Forgotten;
+    for node in doc.nodes.iter().filter(shown) {
+        let tint = match node.state {
+            HeldState::Stuck => Some(Tint::Bad),
+            HeldState::Unknown => Some(Tint::Unknown),
+            HeldState::Forgotten | HeldState::BrokenOff => Some(Tint::Risk),
+            HeldState::Draining | HeldState::Drained => None,
+        };
+        let left = match node.left.iter().filter(|pod| pod.why.is_some()).count() {
+            0 => node.left.len().to_string(),
+            // Whether they are is what is not known.
+            _ if node.state == HeldState::Unknown => node.left.len().to_string(),
+            stuck => format!("{}, {stuck} of them stuck", node.left.len()),
+        };
+        let cells = vec![
+            Cell::new(&node.node),
+            Cell::new(node.state.as_str()).tinted(tint),
+            Cell::new(since(node)),
+            Cell::new(node.who.as_deref().unwrap_or("?")),
+            Cell::new(if node.left.is_empty() { NONE } else { &left }),
+        ];
+        // One line for all pods that stay for the same reason.
+        let mut reasons: Vec<(&str, Vec<String>)> = Vec::new();
+        for pod in &node.left {
+            let Some(why) = &pod.why else { continue };
+            let name = format!("{} ({})", pod.pod, pod.namespace);
+            let why = why.strip_prefix(&format!("{name} ")).unwrap_or(why);
+            match reasons.iter_mut().find(|(known, _)| *known == why) {
+                Some((_, pods)) => pods.push(name),
+                None => reasons.push((why, vec![name])),
+            }
+        }
+        let below =
+            reasons.into_iter().map(|(why, pods)| format!("{}: {why}", some_of(&pods, NAMED)));
+        let ends = node.gives_up.as_ref().map(|end| end.told(node));
+        table.push(cells, below.chain(ends).collect());
+    }
+    let left = doc.nodes.len() - doc.nodes.iter().filter(shown).count();
+    let mut blocks = vec![table.into()];
+    if left > 0 {
+        let text = format!("{} more: -o wide lists each.", counted(left, "node"));
+        blocks.push(Prose::text(text).into());
+    }
+    blocks
+}
+
+/// How long it has been held, or since when where the time of the reading is not known.
+fn since(node: &HeldNode) -> String {
+    match (&node.since, node.seconds) {
+        (_, Some(seconds)) => span(seconds),
+        (Some(time), None) => time.clone(),
+        (None, None) => "?".to_owned(),
+    }
+}
+
+fn way_out(node: &HeldNode, wide: bool) -> Vec<Block> {
+    let mut blocks = Vec::new();
+    let shown = if wide { node.ways.len() } else { 1 };
+    for way in node.ways.iter().take(shown) {
+        blocks.push(
+            Prose::text(format!("With these commands for {}, {}", node.node, ways::result(way)))
+                .into(),
+        );
+        blocks.extend(way.before.iter().map(command));
+        if node.by.is_none_or(|by| by == "kubectl") {
+            blocks.push(Prose::text("If kubectl drain does not run any more:").into());
+            blocks.push(command(&way.drain_command));
+        }
+        if !way.after.is_empty() {
+            blocks.push(Prose::text(format!("After the work on {}:", node.node)).into());
+            blocks.extend(way.after.iter().map(command));
+        }
+    }
+    if node.ways.is_empty() && !node.no_way_out.is_empty() {
+        let reasons = Vec::from_iter(node.no_way_out.iter().map(Hindrance::to_string)).join("; ");
+        blocks.push(
+            Prose::labelled(format!("No way out for {}", node.node), sentence(&reasons)).into(),
+        );
+    }
+    blocks
+}
+
+/// What helps where no way out is printed: one command for all forgotten nodes.
+fn fixes(doc: &StuckNodes) -> Vec<Block> {
+    let helped = |finding: &&Finding| {
+        let mut nodes = doc.nodes.iter().filter(|node| !node.ways.is_empty());
+        !nodes.any(|node| Some(&node.node) == finding.node.as_ref())
+    };
+    let open = doc.findings.iter().filter(|finding| !finding.accepted);
+    let (forgotten, others): (Vec<&Finding>, Vec<&Finding>) =
+        open.filter(helped).partition(|finding| finding.code == Code::NodeForgotten);
+    let mut blocks = Vec::new();
+    for finding in others {
+        let (Some(line), Some(node)) = (&finding.remedy.command, &finding.node) else { continue };
+        blocks.push(Prose::text(format!("{node}: {}:", finding.remedy.alone())).into());
+        blocks.push(command(line));
+    }
+    if let [first, rest @ ..] = forgotten.as_slice()
+        && let Some(line) = &first.remedy.command
+    {
+        let names = rest.iter().map(|finding| format!(" {}", shell_quote(&finding.object.name)));
+        blocks.push(Prose::text("If the work is over:").into());
+        blocks.push(command(format!("{line}{}", names.collect::<String>())));
+    }
+    blocks
+}

@@ -1,0 +1,149 @@
+//! `verify`: the document, and how a person reads it.
+
+use serde::Serialize;
+
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, NotAssessed, Severity, Verdict};
+
+use crate::document::preflight::Header;
+use crate::document::words::{counted, opening, sentence};
+use crate::render::page::{Page, Report};
+use crate::render::prometheus::{self, Metric};
+use crate::render::style::Tint;
+use crate::render::table::{Cell, Table};
+use crate::render::view;
+
+/// What `verify` prints.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Verification {
+    #[serde(flatten)]
+    pub header: Header,
+    pub verdict: Verdict,
+    /// Whether the install goes on without any one of its nodes; `null` where that is not known.
+    pub survives_any_node: Option<bool>,
+    /// The same in one sentence.
+    pub survives: String,
+    /// What was checked, by component.
+    pub checks: Vec<Check>,
+    /// Findings, worst first.
+    pub findings: Vec<Finding>,
+    pub not_assessed: Vec<NotAssessed>,
+}
+
+/// Something that was checked.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Check {
+    pub component: String,
+    /// What should hold.
+    pub what: &'static str,
+    /// `ok`, `fail` or `unknown`.
+    pub state: &'static str,
+    /// What shows it, or speaks against it.
+    pub evidence: String,
+    /// Code of the finding that speaks against it.
+    pub code: Option<Code>,
+}
+
+impl Check {
+    /// Whether nothing speaks against it, not even a finding that does not count.
+    pub fn passed(&self) -> bool {
+        self.state == "ok" && self.code.is_none()
+    }
+}
+
+impl Verification {
+    /// How many checks each component passed.
+    fn passed(&self) -> Vec<(&str, usize)> {
+        let mut passed: Vec<(&str, usize)> = Vec::new();
+        for check in self.checks.iter().filter(|check| check.passed()) {
+            match passed.iter_mut().find(|(component, _)| *component == check.component) {
+                Some((_, count)) => *count += 1,
+                None => passed.push((&check.component, 1)),
+            }
+        }
+        passed
+    }
+}
+
+impl Report for Verification {
+    fn page(&self, wide: bool) -> Page {
+        let open = self.header.provided.is_some();
+        let good = if open { "Nothing that was read fails" } else { self.survives.as_str() };
+        let mut headline = view::headline(&self.header, self.verdict, &self.findings, good, wide);
+        // What the loss of a node says already.
+        let told = [Code::BelowHaReplicas, Code::ReplicasShareNode, Code::WebhookSingleEndpoint];
+        headline.text = match view::worst(&self.findings) {
+            _ if open => headline.text,
+            Some(finding) if finding.severity == Severity::Unknown => {
+                sentence(&format!("{}: {}", self.survives, finding.message))
+            }
+            Some(_) if self.survives_any_node != Some(false) => headline.text,
+            Some(finding) if !told.contains(&finding.code) => {
+                format!("{} {}", sentence(&opening(&finding.message)), sentence(&self.survives))
+            }
+            None if self.survives_any_node.is_none() => {
+                format!("No check fails. {}", sentence(&self.survives))
+            }
+            _ => sentence(&self.survives),
+        };
+        let said = headline.text.clone();
+        let mut page = Page::new("Verification");
+        page.section("", [headline.into()]);
+        let mut table = Table::new(&["STATE", "COMPONENT", "CHECK", "EVIDENCE"], 3);
+        // Without an install each row tells of all workloads already.
+        let whole = wide || self.header.install.is_none();
+        for check in self.checks.iter().filter(|check| whole || !check.passed()) {
+            let (mark, tint) = match check.state {
+                "ok" if check.passed() => ("[ok]", Tint::Good),
+                "ok" => ("[note]", Tint::Faint),
+                "fail" => ("[fail]", Tint::Bad),
+                _ => ("[?]", Tint::Unknown),
+            };
+            table.push(
+                vec![
+                    Cell::new(mark).tinted(Some(tint)),
+                    Cell::new(&check.component),
+                    Cell::new(check.what),
+                    // The findings below have the rest.
+                    Cell::new(match check.code {
+                        Some(code) if !wide => code.as_str(),
+                        _ => &check.evidence,
+                    }),
+                ],
+                vec![],
+            );
+        }
+        if !whole {
+            for (component, passed) in self.passed() {
+                let mark = Cell::new("[ok]").tinted(Some(Tint::Good));
+                let passed = Cell::new(format!("{} passed", counted(passed, "check")));
+                table.push(vec![mark, Cell::new(component), passed, Cell::new("-")], vec![]);
+            }
+        }
+        page.section("Checks", [table.into()]);
+        page.findings(&self.findings, &said, wide);
+        if let Some(finding) = view::worst(&self.findings).filter(|_| !wide) {
+            page.fix_on_top(&finding.remedy);
+        }
+        page.not_assessed(&self.not_assessed);
+        page
+    }
+
+    /// The components with something that fails.
+    fn names(&self) -> Vec<String> {
+        let failing = self.checks.iter().filter(|check| check.state == "fail");
+        let mut names: Vec<String> = failing.map(|check| check.component.clone()).collect();
+        names.dedup();
+        names
+    }
+
+    fn metrics(&self) -> Option<Vec<Metric>> {
+        Some(prometheus::verification(self))
+    }
+
+    fn findings(&self) -> Option<&[Finding]> {
+        Some(&self.findings)
+    }
+}

@@ -1,0 +1,246 @@
+//! The document and the page that all views share.
+
+use std::ops::Deref;
+
+use serde::Serialize;
+
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, NotAssessed, Verdict};
+
+use crate::document::preflight::Header;
+use crate::document::words::{opening, sentence};
+use crate::render::accepted::{accepted, reminder};
+use crate::render::page::{self, Headline, Page, Prose, Report, TO_DO};
+
+/// What a view prints.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct View<T> {
+    #[serde(flatten)]
+    pub header: Header,
+    pub verdict: Verdict,
+    /// Worst first.
+    pub findings: Vec<Finding>,
+    #[serde(flatten)]
+    pub rows: T,
+    pub not_assessed: Vec<NotAssessed>,
+}
+
+impl<T> Deref for View<T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        &self.rows
+    }
+}
+
+/// What a view shows between its headline and its findings.
+pub trait Rows: Serialize + Sized {
+    const TITLE: &str;
+
+    /// The first line, where no finding decides the verdict.
+    fn good(doc: &View<Self>) -> String;
+
+    /// Adds the tables.
+    fn show(doc: &View<Self>, page: &mut Page, wide: bool);
+
+    /// What `-o name` prints.
+    fn names(&self) -> Vec<String>;
+}
+
+impl<T: Rows> Report for View<T> {
+    fn page(&self, wide: bool) -> Page {
+        let headline = headline(&self.header, self.verdict, &self.findings, &T::good(self), wide);
+        let said = headline.text.clone();
+        let mut page = Page::new(T::TITLE);
+        page.section("", [headline.into()]);
+        T::show(self, &mut page, wide);
+        page.findings(&self.findings, &said, wide);
+        if let Some(finding) = worst(&self.findings).filter(|_| !wide) {
+            page.fix_on_top(&finding.remedy);
+        }
+        page.not_assessed(&self.not_assessed);
+        page.assumed(&self.header.assumed);
+        page
+    }
+
+    fn names(&self) -> Vec<String> {
+        self.rows.names()
+    }
+
+    fn findings(&self) -> Option<&[Finding]> {
+        Some(&self.findings)
+    }
+}
+
+/// What is wrong now, the worst first.
+const URGENT: &[Code] = &[
+    Code::PdbNeverAllows,
+    Code::ReplicasNotReady,
+    Code::LeaseMissing,
+    Code::LeaseStale,
+    Code::LeaseHolderGone,
+    Code::WebhookSingleEndpoint,
+    Code::BelowHaReplicas,
+    Code::ReplicasShareNode,
+    Code::SpreadSkewed,
+];
+
+/// The finding that what to do is about. Of equals what is wrong now comes before what may go wrong,
+/// then what is shown first.
+pub fn worst(findings: &[Finding]) -> Option<&Finding> {
+    let open = findings.iter().filter(|finding| finding.counts());
+    let urgency = |finding: &Finding| URGENT.iter().rev().position(|code| *code == finding.code);
+    open.rev().max_by_key(|finding| (finding.severity, urgency(finding), finding.certainty))
+}
+
+/// The headline of a view: the finding that decides the verdict, or what is good where none does.
+pub fn headline(
+    header: &Header,
+    verdict: Verdict,
+    findings: &[Finding],
+    good: &str,
+    wide: bool,
+) -> Headline {
+    let worst = worst(findings);
+    let mut notes = Vec::new();
+    let covered = accepted(findings).next();
+    if verdict == Verdict::Safe && covered.is_none() {
+        // What `safe` does not promise.
+        notes.push(Prose::text(
+            "This is the current state. To predict a drain: kubectl gpustack-ha \
+                drain-preflight NODE"
+                .to_owned(),
+        ));
+    }
+    if let Some(finding) = worst {
+        notes.push(Prose::labelled(TO_DO, finding.remedy.to_do()));
+    }
+    if worst.is_none() {
+        notes.extend(reminder(findings).map(|text| Prose::labelled(TO_DO, text)));
+    }
+    notes.extend(page::origin(header, wide).map(Prose::text));
+    Headline {
+        verdict,
+        accepted: covered.is_some(),
+        text: sentence(&opening(&match &header.provided {
+            Some(provided) => format!(
+                "{}. This holds provided that {}",
+                provided.why.as_deref().unwrap_or(good).trim_end_matches('.'),
+                provided.conditions()
+            ),
+            None => worst.or(covered).map_or(good, |finding| finding.message.as_str()).to_owned(),
+        })),
+        notes,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::PathBuf;
+
+    use crate::checks::assessed::Request;
+    use crate::checks::{leases, pdb, placement};
+    use crate::cluster::files;
+    use crate::cluster::snapshot::Snapshot;
+    use crate::document::kubectl::Kubectl;
+    use crate::gpustack::install::{self, Found};
+    use crate::kubernetes::testing::snapshot;
+    use crate::render::page::{Page, Report};
+    use crate::render::style::Style;
+    use crate::render::terminal;
+    use crate::text::{is_plain, width};
+
+    /// A page, for the wide form or not.
+    type Shown<'a> = &'a dyn Fn(bool) -> Page;
+
+    fn shown(doc: Shown<'_>, columns: usize, wide: bool) -> String {
+        let style = Style { color: false, width: columns, ascii: false, headers: true };
+        let mut out = Vec::new();
+        terminal::write(&doc(wide), &style, &mut out).unwrap();
+        String::from_utf8(out).unwrap()
+    }
+
+    /// The page of each view, by its name.
+    fn pages(cluster: &Snapshot, check: &mut dyn FnMut(&str, Shown<'_>)) {
+        let Found::One(install) = install::find(cluster, None, None) else { panic!("no install") };
+        let request = Request {
+            accept: Vec::new(),
+            kubectl: Kubectl::default(),
+            all: false,
+            namespace: None,
+        };
+        let document = placement::assess(cluster, Some(&install), &request);
+        check("placement", &|wide| document.page(wide));
+        let document = leases::assess(cluster, Some(&install), &request);
+        check("leases", &|wide| document.page(wide));
+        let document = pdb::assess(cluster, Some(&install), &request);
+        check("pdb", &|wide| document.page(wide));
+    }
+
+    fn example() -> Snapshot {
+        let file =
+            PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/examples/high-availability.yaml"));
+        let mut cluster = files::read(&[file], true).unwrap();
+        cluster.observed_at = Some("2026-01-01T00:00:04Z".parse().unwrap());
+        cluster
+    }
+
+    #[test]
+    fn looks() {
+        pages(&example(), &mut |name, page| {
+            for columns in [60, 100, 200] {
+                insta::assert_snapshot!(format!("{name}-{columns}"), shown(page, columns, false));
+            }
+            insta::assert_snapshot!(format!("{name}-wide"), shown(page, 200, true));
+        });
+    }
+
+    #[test]
+    fn no_line_is_wider_than_the_terminal() {
+        pages(&example(), &mut |name, page| {
+            for columns in (60..=240).step_by(9) {
+                for wide in [false, true] {
+                    for line in shown(page, columns, wide).lines() {
+                        // One argument of a command may be longer: cut, it could not be pasted.
+                        let alone = !line.trim().trim_end_matches(" \\").contains(' ')
+                            || line.contains('\'');
+                        assert!(alone || width(line) <= columns, "{name} at {columns}: {line}");
+                    }
+                }
+            }
+        });
+    }
+
+    #[test]
+    fn hostile_text_cannot_act() {
+        let text = r"SAFE\n\e[2J\u202e<script>";
+        let cluster = snapshot(&format!(
+            r#"
+{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: "w{text}", namespace: "n{text}"}}, spec: {{replicas: 2, template: {{metadata: {{labels: {{app.kubernetes.io/part-of: gpustack-operator, app.kubernetes.io/component: operator}}}}}}}}}}
+---
+{{apiVersion: apps/v1, kind: ReplicaSet, metadata: {{name: s, namespace: "n{text}", ownerReferences: [{{apiVersion: apps/v1, kind: Deployment, name: "w{text}", controller: true}}]}}}}
+---
+{{apiVersion: v1, kind: Pod, metadata: {{name: "p{text}", namespace: "n{text}", ownerReferences: [{{apiVersion: apps/v1, kind: ReplicaSet, name: s, controller: true}}]}}, spec: {{nodeName: "x{text}"}}, status: {{phase: Running, containerStatuses: [{{name: "c{text}", state: {{waiting: {{reason: "r{text}"}}}}}}]}}}}
+---
+{{apiVersion: v1, kind: Pod, metadata: {{name: "q{text}", namespace: "n{text}", ownerReferences: [{{apiVersion: apps/v1, kind: ReplicaSet, name: s, controller: true}}]}}, status: {{phase: Pending, conditions: [{{type: PodScheduled, status: "False", message: "m{text}"}}]}}}}
+---
+{{apiVersion: v1, kind: Node, metadata: {{name: "x{text}", labels: {{topology.kubernetes.io/zone: "z{text}"}}}}, spec: {{unschedulable: true, taints: [{{key: "k{text}", value: "v{text}", effect: NoSchedule}}]}}}}
+---
+{{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {{name: worker.gpustack.ai, namespace: "n{text}"}}, spec: {{holderIdentity: "h{text}"}}}}
+"#
+        ));
+        pages(&cluster, &mut |name, page| {
+            for wide in [false, true] {
+                let text = shown(page, 100, wide);
+                assert!(
+                    text.chars().all(|character| character == '\n' || is_plain(character)),
+                    "{name}: {text:?}"
+                );
+                // The first line is the verdict's own.
+                let forged = text.lines().skip(1).any(|line| line.trim_start().starts_with("SAFE"));
+                assert!(!forged, "{name}: {text}");
+            }
+        });
+    }
+}

@@ -1,0 +1,261 @@
+//! The ways out of a drain, for people and as a script.
+
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Helps, Severity};
+use crate::text::shell::shell_quote;
+use crate::text::{arguments, harmless};
+
+use crate::document::hindrance::Hindrance;
+use crate::document::preflight::{DrainPreflight, FewerReplicas, Way};
+use crate::document::{downtime, words};
+use crate::render::page::{Block, Prose};
+
+/// The command uncordons each node by itself.
+const IN_TURN: &str = "Work on each node before its uncordon: `drain-plan -o sh` pauses for that.";
+
+/// What to do, where there is a way out.
+pub fn to_do(doc: &DrainPreflight, way: &Way) -> String {
+    let open = doc.findings.iter().filter(|finding| finding.counts());
+    let findings = doc.worst().into_iter().chain(open);
+    let repair = repair_first(findings.clone());
+    let mut remedies = findings.map(|finding| &finding.remedy);
+    let instead = doc.worst().and_then(|worst| worst.remedy.instead.as_ref());
+    let first = match (repair, &way.delete_node, instead) {
+        (Some(repair), ..) => repair,
+        // A machine that is off stops no pod, and keeps those of StatefulSets from being replaced.
+        (_, Some(delete), _) => {
+            format!("if the machine is lost, run `{delete}`. Otherwise restart its kubelet, or ")
+        }
+        (.., Some(instead)) if way.as_it_is => format!("{instead}. Or "),
+        _ => String::new(),
+    };
+    // The uncordon is among the commands.
+    let later = remedies.find(|remedy| {
+        remedy.helps == Helps::After && (remedy.command.is_none() || remedy.command != doc.uncordon)
+    });
+    let last = match later {
+        Some(later) if way.as_it_is => format!(" {}.", words::capital(later.alone())),
+        _ if way.dry_run && way.before.len() > 1 => " If it fails, undo the changes.".to_owned(),
+        _ => String::new(),
+    };
+    let lost = way.downtime.iter().any(|down| down.fate == downtime::Fate::Lost);
+    let save = if lost && !way.as_it_is {
+        " First save the manifests of pods without a controller."
+    } else {
+        ""
+    };
+    format!("{first}{}.{last}{save}", what_to_do(way))
+}
+
+/// How a to-do begins where something is broken already.
+pub fn repair_first<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Option<String> {
+    let mut remedies = findings.into_iter().filter(|it| it.counts()).map(|it| &it.remedy);
+    let repair = remedies.find(|remedy| remedy.helps == Helps::First)?;
+    Some(format!("{}, then check again. If that cannot wait, ", repair.alone()))
+}
+
+/// What comes of a way: what goes down all the same, and what else it costs.
+pub fn result(way: &Way) -> String {
+    let mut clauses = downtime::clauses(&way.downtime);
+    if clauses.is_empty() {
+        clauses.push("nothing goes down".to_owned());
+    } else if way.certainty == Certainty::Certain {
+        clauses[0].insert_str(0, "it finishes, but ");
+    }
+    clauses.extend(fewer(way.fewer_replicas.iter()));
+    clauses.extend(way.remarks.iter().cloned());
+    if way.certainty == Certainty::Possible && !way.dry_run {
+        clauses.push("This is not certain: check again right before you drain".to_owned());
+    }
+    words::sentences(&clauses)
+}
+
+/// Who runs fewer replicas, in one clause.
+pub fn fewer<'a>(all: impl Iterator<Item = &'a FewerReplicas>) -> Option<String> {
+    match Vec::from_iter(all).as_slice() {
+        [] => None,
+        [one] => Some(one.said.clone()),
+        several => {
+            let names = Vec::from_iter(several.iter().map(|fewer| fewer.name.clone()));
+            let run = if several.iter().all(|fewer| fewer.certain) { "run" } else { "may run" };
+            Some(format!("{} {run} fewer replicas", words::some_in_words(&names, words::NAMED)))
+        }
+    }
+}
+
+/// What a drain costs apart from downtime: lost work and data, and pods that need help.
+pub fn remarks(doc: &DrainPreflight) -> Vec<String> {
+    let starts_over = |finding: &&Finding| {
+        finding.code == Code::JobInterrupted && finding.severity == Severity::Info
+    };
+    let jobs =
+        Vec::from_iter(doc.findings.iter().filter(starts_over).map(|job| job.object.name.clone()));
+    let jobs = (!jobs.is_empty()).then(|| {
+        let (job, names) =
+            (words::agreeing(jobs.len(), "Job", "Jobs"), words::some_in_words(&jobs, words::NAMED));
+        format!("{job} {names} {} interrupted", words::agreeing(jobs.len(), "is", "are"))
+    });
+    let costs = |finding: &&Finding| match (finding.code, finding.object.kind.as_str()) {
+        (Code::JobInterrupted | Code::LocalData, _)
+        | (Code::ReplicaNeverReady, "Pod")
+        | (_, "Job") => finding.counts(),
+        _ => false,
+    };
+    let others = doc.findings.iter().filter(costs).map(|finding| finding.message.clone());
+    let stops = doc.losses.iter().filter(|loss| loss.lowest == 0).find_map(|loss| loss.stops);
+    stops.map(str::to_owned).into_iter().chain(others.take(2)).chain(jobs).collect()
+}
+
+/// What the commands do.
+pub fn what_to_do(way: &Way) -> String {
+    let commands = match way.before.iter().filter(|line| !line.starts_with('#')).count() {
+        0 => "command below".to_owned(),
+        more => format!("{} commands below", more + 1),
+    };
+    match way.steps.as_slice() {
+        [] => format!("run the {commands}"),
+        [drain] => format!("{drain} ({commands})"),
+        [before @ .., drain] if before.len() > 2 => {
+            format!("{}. Then {drain} ({commands})", words::some_in_words(before, before.len()))
+        }
+        [before @ .., drain] => format!("{}, then {drain} ({commands})", before.join(", ")),
+    }
+}
+
+/// The commands of the ways.
+pub fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
+    let shown = if wide { doc.ways.len() } else { 1 };
+    let mut blocks = Vec::new();
+    for (index, way) in doc.ways.iter().take(shown).enumerate() {
+        if index > 0 {
+            blocks.push(Prose::text("Or, with fewer commands:").into());
+        }
+        blocks.extend(goes_down(way, wide));
+        blocks.extend(commands(doc, way));
+        blocks.extend(permanent(way));
+    }
+    blocks
+}
+
+/// The commands of a way, to be pasted.
+pub fn commands(doc: &DrainPreflight, way: &Way) -> Vec<Block> {
+    let mut before = way.before.clone();
+    if let Some(dry_run) = before.last_mut().filter(|_| way.dry_run) {
+        // A shell goes on with a pasted block after a failure.
+        dry_run.push_str(" &&");
+    }
+    let after = match (way.in_turn, way.after.is_empty()) {
+        (true, true) => IN_TURN.to_owned(),
+        (true, false) => format!("{IN_TURN} After the last node:"),
+        (false, _) => format!("After the work on {}:", words::nodes(&doc.nodes)),
+    };
+    let drain = before.iter().chain([&way.drain_command]).map(command);
+    drain.chain([Prose::text(after).into()]).chain(way.after.iter().map(command)).collect()
+}
+
+/// The drain as it was asked for.
+pub fn plain(doc: &DrainPreflight) -> Way {
+    Way {
+        in_turn: doc.uncordon.is_none(),
+        after: Vec::from_iter(doc.uncordon.clone()),
+        ..Way::of(doc.drain_command.clone(), doc.drain.outcome, doc.drain.certainty, doc.verdict)
+    }
+}
+
+/// What makes a way out impossible, or one without downtime.
+pub fn why_not<'a>(
+    reasons: impl Iterator<Item = &'a Hindrance>,
+    no_way: bool,
+    wide: bool,
+) -> Vec<Block> {
+    let reasons = if wide { reasons.cloned().collect() } else { Hindrance::grouped(reasons) };
+    if reasons.is_empty() {
+        return Vec::new();
+    }
+    let why = if no_way {
+        "No other way out was found:"
+    } else {
+        "What prevents a drain without downtime:"
+    };
+    let shown = if wide { reasons.len() } else { 2 };
+    let lines = reasons
+        .iter()
+        .take(shown)
+        .map(|reason| words::sentence(&words::opening(&reason.to_string())));
+    let more = reasons.len().checked_sub(shown).filter(|more| *more > 0);
+    let more = more.map(|more| format!("{more} more: -o wide shows each."));
+    let lines = lines.chain(more).map(|line| Prose::text(line).deeper(1).into());
+    std::iter::once(Prose::text(why).into()).chain(lines).collect()
+}
+
+/// Where the change would last.
+pub fn permanent(way: &Way) -> Option<Block> {
+    let settings = words::some_of(&way.lasting, words::NAMED);
+    (!settings.is_empty()).then(|| {
+        Prose::text(format!("To make it permanent, set {settings} in your Helm values.")).into()
+    })
+}
+
+/// With `wide`, each thing that goes down all the same.
+pub fn goes_down(way: &Way, wide: bool) -> impl Iterator<Item = Block> {
+    way.downtime
+        .iter()
+        .filter(move |_| wide)
+        .map(|down| Prose::text(format!("{down}.")).deeper(1).into())
+}
+
+/// A command to paste, without a label.
+pub fn command(line: impl Into<String>) -> Block {
+    Block::Command { label: String::new(), command: line.into() }
+}
+
+/// A script of the best way. Where a command fails it puts back what it changed.
+pub fn script(doc: &DrainPreflight) -> Option<String> {
+    let plain = plain(doc);
+    let safe = doc.verdict == crate::document::finding::Verdict::Safe;
+    let way = doc.ways.first().or(safe.then_some(&plain))?;
+    let nodes = harmless(&words::nodes(&doc.nodes), false).into_owned();
+    let read_at = doc.header.observed_at.as_deref().unwrap_or("an unknown time");
+    let down =
+        way.downtime.iter().map(|down| format!("# {}.\n", harmless(&down.to_string(), false)));
+    let given = doc.header.assumed.iter().filter(|assumed| assumed.given);
+    let given =
+        given.map(|it| format!("# Assumed, and not done here: {}\n", harmless(&it.what, false)));
+    let down = given.chain(down).chain(way.in_turn.then(|| format!("# {IN_TURN}\n")));
+    let mut text = format!(
+        "#!/bin/sh\n# Drains {nodes}, as predicted for the cluster at {}.\n{}set -eu\n\n",
+        harmless(read_at, false),
+        down.collect::<String>()
+    );
+    // A cordon that was there before stays, and a comment alone is no body of a function.
+    let changes = way.after.iter().filter(|line| {
+        !way.before.is_empty() && !line.starts_with('#') && Some(*line) != doc.uncordon.as_ref()
+    });
+    let undo = Vec::from_iter(doc.undo_cordons.iter().chain(changes));
+    if !undo.is_empty() {
+        text.push_str("# Puts everything back.\nput_back() {\n");
+        undo.iter().for_each(|line| text.push_str(&format!("  {line} || true\n")));
+        text.push_str("}\n\n");
+        text.push_str(
+            "trap 'echo \"not drained: putting back what was changed\" >&2; put_back' EXIT\n\
+             trap 'exit 130' INT\ntrap 'exit 143' TERM HUP\n\n",
+        );
+    }
+    for line in way.before.iter().chain([&way.drain_command]) {
+        // `set -e` ignores a failure before an `&&`.
+        let stop = if arguments(line).contains(&"&&") { " || exit" } else { "" };
+        text.push_str(&format!("{line}{stop}\n"));
+    }
+    if !undo.is_empty() {
+        text.push_str("\ntrap - EXIT INT TERM HUP\n");
+    }
+    if !way.after.is_empty() {
+        let when = match way.in_turn {
+            true => "Drained and uncordoned. To finish".to_owned(),
+            false => format!("Drained. After the work on {nodes}"),
+        };
+        let after = format!("{when}, run:\n{}", way.after.join("\n"));
+        text.push_str(&format!("printf '%s\\n' {}\n", shell_quote(&after)));
+    }
+    Some(text)
+}
