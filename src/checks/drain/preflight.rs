@@ -150,7 +150,7 @@ pub fn judge(
 }
 
 /// What the document of a drain says of all of it, without each pod.
-pub(super) struct Judged {
+pub struct Judged {
     /// Findings, worst first.
     pub findings: Vec<Finding>,
     pub not_assessed: Vec<NotAssessed>,
