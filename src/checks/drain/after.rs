@@ -93,7 +93,7 @@ fn exhausted<'a>(trace: &'a Trace<'_>, end: &'a State<'_>) -> impl Iterator<Item
 /// The workloads with fewer Ready pods than before.
 fn short<'a>(trace: &'a Trace<'a>, end: &'a FinalState<'a>) -> impl Iterator<Item = String> {
     let short = trace.model.workloads.with_ids().filter(|(index, workload)| {
-        let now = super::workloads::left(trace, end, *index, true);
+        let now = super::remaining::left(trace, end, *index, true);
         let mut controllers = trace.model.controllers_of(*index);
         now < workload.ready_before && !controllers.any(|it| matches!(it.owner, Owner::Job(_)))
     });

@@ -11,22 +11,13 @@ use crate::simulation::model::{Controller, Workload};
 use crate::simulation::state::{Progress, Replacement, State};
 use crate::simulation::trace::{Outcomes, Trace};
 
+use super::issue::Applies;
 use super::leaders::Leader;
+use super::losses::foreign_gate;
 use super::more_replicas::{one_after_another, one_more};
+use super::remaining::{left_as, left_ready, left_with};
 use super::replacements::{collision, not_created, not_running, pending_replacement};
-use super::workloads::{left_as, left_ready, left_with};
 use super::{Context, operators, preemption};
-
-/// One code that applies to a workload, before it is known which carries the severity.
-pub(super) struct Applies {
-    pub(super) code: Code,
-    pub(super) outcomes: Outcomes,
-    /// Severity of its own, whatever the workload loses.
-    pub(super) own: Severity,
-    pub(super) message: String,
-    pub(super) evidence: Vec<String>,
-    pub(super) remedy: Remedy,
-}
 
 /// The codes that apply to a workload.
 pub(super) fn applying(
@@ -169,15 +160,6 @@ fn gated(
                 .command(context.kubectl.line(["describe", "clusterqueues.kueue.x-k8s.io"])),
         },
     }
-}
-
-/// A gate of a workload's template that is not Kueue's.
-pub(super) fn foreign_gate<'b>(trace: &'b Trace<'_>, workload: WorkloadId) -> Option<&'b str> {
-    let mut templates = trace.model.controllers_of(workload).filter_map(|it| it.template);
-    templates.find_map(|template| {
-        let mut gates = template.spec.scheduling_gates.iter().map(|gate| gate.name.as_str());
-        gates.find(|gate| !gate.contains("kueue.x-k8s.io/"))
-    })
 }
 
 /// Leases that a pod of the workload holds, and no other replica can take over.

@@ -9,7 +9,7 @@ use crate::simulation::ids::{CandidateId, WorkloadId};
 use crate::simulation::state::Progress;
 use crate::simulation::trace::{FinalState, Trace};
 
-use super::workloads::{left, left_ready, untouched};
+use super::remaining::{left, left_ready, untouched};
 
 /// A larger cluster makes no picture.
 const PICTURED: usize = 100;
@@ -80,7 +80,7 @@ fn waits_for_kueue(trace: &Trace<'_>, workload: WorkloadId) -> bool {
     let ends = trace.final_states.iter();
     let mut replacements = ends.flat_map(|end| end.replacements_of(workload));
     replacements.any(|(_, replacement)| replacement.progress == Progress::Gated)
-        && super::causes::foreign_gate(trace, workload).is_none()
+        && foreign_gate(trace, workload).is_none()
 }
 
 /// How many pods of a workload are Ready once the drained nodes are uncordoned.
@@ -157,4 +157,13 @@ pub fn node_loads(trace: &Trace<'_>) -> Vec<NodeLoad> {
             after: percent(after.usage(resource)),
         })
         .collect()
+}
+
+/// A gate of a workload's template that is not Kueue's.
+pub(super) fn foreign_gate<'b>(trace: &'b Trace<'_>, workload: WorkloadId) -> Option<&'b str> {
+    let mut templates = trace.model.controllers_of(workload).filter_map(|it| it.template);
+    templates.find_map(|template| {
+        let mut gates = template.spec.scheduling_gates.iter().map(|gate| gate.name.as_str());
+        gates.find(|gate| !gate.contains("kueue.x-k8s.io/"))
+    })
 }

@@ -14,7 +14,7 @@ use crate::simulation::state::{Preempted, Progress, State};
 use crate::simulation::trace::{FinalState, Outcomes, Trace};
 
 use super::Context;
-use super::causes::Applies;
+use super::issue::Applies;
 
 /// Whom the replacements of a workload preempt at the end of a path.
 fn preempted<'b>(

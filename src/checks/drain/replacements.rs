@@ -18,10 +18,10 @@ use crate::simulation::state::{Progress, Replacement, Retry, State, TerminationG
 use crate::simulation::trace::{FinalState, Outcomes, Trace};
 use crate::simulation::uncordoned::AfterUncordon;
 
-use super::causes::Applies;
+use super::issue::Applies;
 use super::unanswered::Unanswered;
 use super::unschedulable::{reasons, refusals};
-use super::{Context, losses, volumes, worker_label, workloads};
+use super::{Context, losses, remaining, volumes, worker_label};
 
 pub(super) fn collision(
     context: &Context<'_>,
@@ -72,7 +72,7 @@ pub(super) fn collision(
         code: Code::HostPortCollision,
         outcomes,
         own: if outcomes == Outcomes::Always { Severity::Unsafe } else { Severity::AtRisk },
-        message: workloads::left_as(
+        message: remaining::left_as(
             trace,
             index,
             entry,
@@ -142,7 +142,7 @@ pub(super) fn not_running(
         code: Code::ReplacementNotRunning,
         outcomes,
         own: Severity::AtRisk,
-        message: workloads::left_as(context.trace, index, entry, outcomes, &where_and_why),
+        message: remaining::left_as(context.trace, index, entry, outcomes, &where_and_why),
         evidence: reasons.iter().map(|(nodes, why)| format!("{nodes}: {why}")).collect(),
         remedy: Remedy::new(format!(
             "fix that on {all}, or keep {} away from there. Then check again",
@@ -221,7 +221,7 @@ pub(super) fn not_created(
         outcomes,
         // What no uncordon brings back is lost until somebody acts, however many others run.
         own: if entry.ready_before == 0 || for_good { Severity::AtRisk } else { Severity::Info },
-        message: workloads::left_as(
+        message: remaining::left_as(
             trace,
             index,
             entry,
@@ -455,7 +455,7 @@ pub(super) fn pending_replacement(
         }
         Back::All => until_back,
         Back::Partly
-            if entry.key.kind != "Job" && workloads::left_ready(trace, index).least < after =>
+            if entry.key.kind != "Job" && remaining::left_ready(trace, index).least < after =>
         {
             format!("{until_back}, and {after} after that")
         }
@@ -473,7 +473,7 @@ pub(super) fn pending_replacement(
         outcomes,
         // What no uncordon brings back is lost until somebody acts, however many others run.
         own: if uncordon { Severity::Info } else { Severity::AtRisk },
-        message: workloads::left_with(trace, index, entry, outcomes, &until),
+        message: remaining::left_with(trace, index, entry, outcomes, &until),
         evidence: reasons
             .iter()
             .map(|reason| format!("{}: {}", listed(&reason.nodes), reason.reason))

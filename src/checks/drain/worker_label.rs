@@ -13,7 +13,7 @@ use crate::simulation::ids::WorkloadId;
 use crate::simulation::model::Workload;
 
 use super::Context;
-use super::causes::Applies;
+use super::issue::Applies;
 
 /// Adds to a replacement that pods keep off their nodes that these are GPUStack's workers, where
 /// they are.

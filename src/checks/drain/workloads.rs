@@ -4,10 +4,9 @@
 //!
 //! Of one workload's loss only the first of these carries the severity; the others are information.
 
-use crate::checks::{count, finding, graded, object};
+use crate::checks::{finding, graded, object};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
-use crate::document::preflight::Span;
 use crate::gpustack::components::{ComponentId, Loss};
 use crate::gpustack::{models, serving};
 use crate::kubernetes::workloads::Owner;
@@ -16,47 +15,13 @@ use crate::simulation::model::{Controller, Workload};
 use crate::simulation::state::{PodFate, Progress};
 use crate::simulation::trace::{FinalState, Outcomes, Trace};
 
-use super::causes::{Applies, applying};
+use super::causes::applying;
+use super::issue::Applies;
 use super::leaders::{self, Leader};
+use super::remaining::{left, left_ready};
 use super::{Check, Context, operators, preemption};
 
 pub(super) const CHECKS: &[Check] = &[losses];
-
-/// Pods of a workload that run off the drained nodes at the end.
-pub fn left<'a>(
-    trace: &Trace<'a>,
-    end: &FinalState<'a>,
-    workload: WorkloadId,
-    ready_only: bool,
-) -> i64 {
-    let back =
-        end.replacements_of(workload).filter(|(_, replacement)| trace.lands(end, replacement));
-    untouched(trace, end, workload, ready_only) + count(back.count())
-}
-
-/// Those of them that the drain does not evict.
-pub(super) fn untouched(
-    trace: &Trace<'_>,
-    end: &FinalState<'_>,
-    workload: WorkloadId,
-    ready_only: bool,
-) -> i64 {
-    let entry = &trace.model.workloads[workload];
-    let staying = if ready_only {
-        entry.ready_staying
-    } else {
-        count(entry.staying.iter().filter(|pod| pod.status.phase == "Running").count())
-    };
-    let here = entry.members.iter().filter(|index| {
-        end.fates[**index].stands() && (trace.model.candidates[**index].pod.ready() || !ready_only)
-    });
-    staying + count(here.count())
-}
-
-/// How many pods of a workload are Ready after the drain.
-pub(super) fn left_ready(trace: &Trace<'_>, workload: WorkloadId) -> Span {
-    Span::of(trace.final_states.iter().map(|end| left(trace, end, workload, true)))
-}
 
 /// Whether a replacement of a workload waits behind a gate, or is back on the drained node: that
 /// may be all that is needed, or not.
@@ -367,73 +332,6 @@ fn last_behind(context: &Context<'_>, workload: WorkloadId) -> Option<String> {
     let backend =
         services.filter(|id| model.backends[*id].candidates.iter().any(mine)).find(lost)?;
     Some(format!("{}/{}", model.backends[backend].namespace, model.backends[backend].name))
-}
-
-/// What a workload is left with, as a clause; nothing for a Job, and where none of its replicas is
-/// missing.
-fn short_of(
-    trace: &Trace<'_>,
-    index: WorkloadId,
-    entry: &Workload<'_>,
-    outcomes: Outcomes,
-) -> Option<String> {
-    let name = &entry.key.name;
-    let Span { least, most } = left_ready(trace, index);
-    let certain = outcomes == Outcomes::Always && least == most;
-    let word = |is: &'static str, may: &'static str| if certain { is } else { may };
-    if entry.key.kind == "Job" || least >= entry.ready_before {
-        return None;
-    }
-    let before = entry.ready_before;
-    Some(match least {
-        0 => format!("{name} {} no Ready pod", word("has", "may have")),
-        // Some are missing already.
-        _ if entry.wanted.is_some_and(|wanted| wanted > before) => {
-            format!("{name} {} {least} instead of {before} Ready pods", word("has", "may have"))
-        }
-        _ => format!("{name} {} {least} of {before} replicas", word("runs", "may run")),
-    })
-}
-
-/// The same where a replacement stays Pending for so long.
-pub(super) fn left_with(
-    trace: &Trace<'_>,
-    index: WorkloadId,
-    entry: &Workload<'_>,
-    outcomes: Outcomes,
-    until: &str,
-) -> String {
-    let always_down = trace.final_states.iter().all(|end| end.workload_lows[index].certain == 0);
-    match short_of(trace, index, entry, outcomes) {
-        // The outage is certain, and only its length is not.
-        Some(_)
-            if always_down && matches!(left_ready(trace, index), Span { least: 0, most: 1.. }) =>
-        {
-            format!("{} has no Ready pod until it is replaced, at worst {until}", entry.key.name)
-        }
-        Some(short) => format!("{short} {until}"),
-        None => {
-            let stays = if outcomes == Outcomes::Always { "stays" } else { "may stay" };
-            format!("a replacement of {} {stays} Pending {until}", entry.key.name)
-        }
-    }
-}
-
-/// What a workload is left with, and what becomes of its replacement.
-pub(super) fn left_as(
-    trace: &Trace<'_>,
-    index: WorkloadId,
-    entry: &Workload<'_>,
-    outcomes: Outcomes,
-    replacement: &str,
-) -> String {
-    match short_of(trace, index, entry, outcomes) {
-        Some(short) => format!("{short}. Its replacement {replacement}"),
-        None if entry.key.kind == "Job" => {
-            format!("Job {} stops. Its replacement {replacement}", entry.key.name)
-        }
-        None => format!("the replacement of {} {replacement}", entry.key.name),
-    }
 }
 
 /// What keeps a Job from starting over.
