@@ -1,4 +1,4 @@
-//! What pods name of the cluster's settings, and so show to be there.
+//! Infers the admission-related objects that running pods refer to, and that must therefore exist.
 
 use std::collections::BTreeMap;
 
@@ -12,8 +12,7 @@ use crate::kubernetes::workloads;
 
 use super::missing;
 
-/// Adds the service accounts, priority classes and runtime classes that pods have, of what was not
-/// read.
+/// Adds the unread service accounts, priority classes and runtime classes that pods refer to.
 pub(super) fn from_pods(snapshot: &mut Snapshot) {
     let accounts = service_accounts(snapshot);
     let priorities = match missing(snapshot, Kind::PriorityClass) {
@@ -30,7 +29,8 @@ pub(super) fn from_pods(snapshot: &mut Snapshot) {
     snapshot.objects.settle();
 }
 
-/// Every namespace has accounts, so where none was read of one, those of its pods are there.
+/// Infers the service accounts of namespaces in which none was read. Every namespace has at least
+/// one, so an empty list means that they are missing from the input.
 fn service_accounts(snapshot: &Snapshot) -> Vec<ServiceAccount> {
     let known = &snapshot.service_accounts;
     let mut found: BTreeMap<(&str, &str), ServiceAccount> = BTreeMap::new();
@@ -59,7 +59,7 @@ fn priority_classes(snapshot: &Snapshot) -> Vec<PriorityClass> {
             continue;
         };
         found.entry(name).or_insert_with(|| {
-            // Whoever names no class and has one got the default one.
+            // If the template names no class but the pod has one, it is the global default.
             let owner = workloads::owner(snapshot, pod);
             let unnamed = |template: &crate::cluster::objects::PodTemplate| {
                 template.spec.priority_class_name.as_deref().unwrap_or("").is_empty()

@@ -1,4 +1,4 @@
-//! The controllers of pods, by what the pods say of them.
+//! Reconstructs unread controllers from their pods.
 
 use std::collections::BTreeMap;
 
@@ -15,11 +15,11 @@ use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::kubernetes::eviction;
 use crate::kubernetes::workloads::{self, replica_set, stateful_set};
 
-/// The label by which a Deployment tells the pods of its ReplicaSets.
+/// The label that a Deployment uses to tell the pods of its ReplicaSets apart.
 const HASH: &str = "pod-template-hash";
 
-/// Labels that each pod has for itself; those of its node's place are written when it gets one
-/// (`plugin/pkg/admission/podtopologylabels/admission.go`).
+/// Labels that differ per pod and are not part of a template. The topology labels are copied from
+/// the node on binding (`plugin/pkg/admission/podtopologylabels/admission.go`).
 const OWN: [&str; 5] = [
     "apps.kubernetes.io/pod-index",
     "batch.kubernetes.io/job-completion-index",
@@ -28,7 +28,7 @@ const OWN: [&str; 5] = [
     "topology.kubernetes.io/zone",
 ];
 
-/// Adds the controllers of the kinds `unread` that pods name.
+/// Adds the controllers that pods refer to, for the kinds in `unread`.
 pub(super) fn from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
     let mut owned: BTreeMap<(Kind, String, String), Vec<&Pod>> = BTreeMap::new();
     for pod in snapshot.pods.seen().iter().filter(|pod| !pod.finished()) {
@@ -83,7 +83,7 @@ struct Made {
 
 impl Made {
     fn add(&mut self, snapshot: &Snapshot, kind: Kind, name: &str, pods: &[&Pod]) {
-        // A Terminating pod is replaced already, or no longer wanted.
+        // A Terminating pod has already been replaced or is no longer wanted.
         let active = Vec::from_iter(pods.iter().filter(|pod| !pod.metadata.terminating()));
         let first = match kind {
             Kind::StatefulSet => of_newest_revision(pods),
@@ -124,7 +124,8 @@ impl Made {
     }
 }
 
-/// The Deployments that ReplicaSets name: each wants as many pods as its sets do.
+/// Reconstructs the Deployments that own `sets`. The replica count is the sum over the ReplicaSets,
+/// unless a PDB gives the real count during a rollout.
 fn deployments<'a>(
     sets: impl Iterator<Item = &'a ReplicaSet>,
     snapshot: &Snapshot,
@@ -176,9 +177,9 @@ fn deployments<'a>(
     found.into_iter().map(of).collect()
 }
 
-/// How many pods a Deployment wants whose ReplicaSets run more during its rollout. A PDB over its pods
-/// alone has counted them, unless it names a whole number that must stay
-/// (`pkg/controller/disruption/disruption.go`, getExpectedPodCount).
+/// Returns a Deployment's desired replicas during a rollout, when its ReplicaSets run extra pods. A
+/// PDB that selects only its pods has that number in `status.expectedPods`, unless `minAvailable`
+/// is an integer (`pkg/controller/disruption/disruption.go`, getExpectedPodCount).
 fn expected(snapshot: &Snapshot, namespace: &str, sets: &[&ReplicaSet]) -> Option<i64> {
     let own = |pod: &Pod| {
         let owner = pod.metadata.controller();
@@ -196,7 +197,8 @@ fn expected(snapshot: &Snapshot, namespace: &str, sets: &[&ReplicaSet]) -> Optio
     Some(budget.status.expected_pods).filter(|expected| *expected > 0)
 }
 
-/// The Argo Rollout that a pod's ReplicaSet is called after (argoproj/argo-rollouts: `rollout/sync.go`).
+/// Derives the owning Argo Rollout from a ReplicaSet's name (argoproj/argo-rollouts:
+/// `rollout/sync.go`).
 fn rollout_of(pod: &Pod, set: &str) -> Option<OwnerReference> {
     let hash = pod.metadata.labels.text("rollouts-pod-template-hash")?;
     Some(reference("argoproj.io/v1alpha1", "Rollout", set.strip_suffix(hash)?.strip_suffix('-')?))
@@ -207,8 +209,8 @@ fn reference(api_version: &str, kind: &str, name: &str) -> OwnerReference {
     OwnerReference { api_version, kind, name, uid: String::new(), controller: true }
 }
 
-/// The Deployment of a pod's ReplicaSet: one that was read, else the one that the set is called
-/// after.
+/// Returns the name of the Deployment that owns a pod's ReplicaSet. If none was read, derives it
+/// from the ReplicaSet's name.
 fn deployment_of(snapshot: &Snapshot, pod: &Pod, set: &str) -> Option<String> {
     let key = workloads::key(snapshot, pod).filter(|key| key.kind == "Deployment");
     if let Some(key) = key {
@@ -219,8 +221,8 @@ fn deployment_of(snapshot: &Snapshot, pod: &Pod, set: &str) -> Option<String> {
     Some(name.to_owned())
 }
 
-/// A pod of the revision that a StatefulSet rolls out: the one that began to run last. Where times
-/// do not tell, a rollout begins with the highest ordinal.
+/// Returns a pod of the revision that a StatefulSet is rolling out, which is the one that started
+/// last. Ties go to the highest ordinal, where a rollout begins.
 fn of_newest_revision<'a>(pods: &[&'a Pod]) -> &'a Pod {
     let mut revisions: BTreeMap<Option<&str>, Vec<&Pod>> = BTreeMap::new();
     for pod in pods {
@@ -233,7 +235,7 @@ fn of_newest_revision<'a>(pods: &[&'a Pod]) -> &'a Pod {
     newest.map_or(pods[0], |pods| pods[0])
 }
 
-/// The StatefulSet of these pods; `first` has its template.
+/// Reconstructs a StatefulSet from its pods. `first` is the pod that `template` was taken from.
 fn stateful(name: &str, pods: &[&Pod], first: &Pod, mut template: PodTemplate) -> StatefulSet {
     let ordinals = || pods.iter().filter_map(|pod| stateful_set::ordinal(&pod.metadata.name));
     let start = ordinals().min().unwrap_or(0);
@@ -243,10 +245,10 @@ fn stateful(name: &str, pods: &[&Pod], first: &Pod, mut template: PodTemplate) -
     let status = older.zip(update).map(|(older, update)| StatefulSetStatus {
         current_revision: older.to_owned(),
         update_revision: update.to_owned(),
-        // As with a partition of 0, which is the default.
+        // Assume the default partition of 0.
         current_replicas: 0,
     });
-    // A claim of its own is called after the volume and the pod.
+    // A claim from a volume claim template is named `<volume>-<pod>`.
     let own = |volume: &str, claim: &str| {
         claim.strip_prefix(volume).and_then(|rest| rest.strip_prefix('-'))
             == Some(&first.metadata.name)

@@ -3,8 +3,8 @@ use crate::kubernetes::testing::without;
 
 use super::*;
 
-/// Two pods of a Deployment, one of a StatefulSet with a disk, and Kueue's only replica, as a dump
-/// of pods alone has them.
+/// A pod-only dump with two Deployment pods, a StatefulSet pod with a volume, and Kueue's only
+/// replica.
 const PODS: &str = "
 {apiVersion: v1, kind: Node, metadata: {name: a}}
 ---

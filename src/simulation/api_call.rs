@@ -1,4 +1,4 @@
-//! Requests to the API server on which a drain hangs, and what may refuse them.
+//! API server requests that a drain depends on, and the admission steps that can reject them.
 
 use crate::document::gap::{Class, Gap};
 use crate::kubernetes::creation::Obstacle;
@@ -7,24 +7,24 @@ use super::ids::WebhookId;
 use super::model::{Hook, Model};
 use super::state::State;
 
-/// A request: an eviction, a cordon, the creation of a replacement, the report that it runs.
+/// An API server request, such as an eviction, a cordon, a pod creation or a pod status update.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ApiCall {
-    /// Webhooks that it needs, and whether it is certain that they are called.
+    /// Fail-closed webhooks that match the request, each with whether it is certain to be called.
     pub webhooks: Vec<(WebhookId, bool)>,
-    /// Why it is refused, whoever answers.
+    /// The reason why the request is rejected regardless of webhook availability.
     pub refused: Option<String>,
-    /// Why else it may be refused.
+    /// A gap that leaves it unknown whether the request is rejected for another reason.
     pub unclear: Option<Gap>,
 }
 
 impl ApiCall {
-    /// Adds what stands against it besides webhooks; gives what of that cannot be told.
+    /// Records admission obstacles other than webhooks, and returns gaps for the undecidable ones.
     pub fn heed(&mut self, obstacles: Vec<Obstacle>, class: Class) -> Vec<Gap> {
         let mut gaps = Vec::new();
         for obstacle in obstacles {
             gaps.push(match obstacle {
-                // What is refused anyway does not hang on anything else.
+                // A certain rejection makes the other unknowns irrelevant.
                 Obstacle::Refused(why) => {
                     self.refused = Some(why);
                     return Vec::new();
@@ -41,12 +41,13 @@ impl ApiCall {
 }
 
 impl<'a> State<'a> {
-    /// Whether the API server admits a request now.
+    /// Returns whether the API server admits the request in this state.
     pub fn admits(&self, model: &Model<'a>, call: &ApiCall) -> bool {
         self.admits_where(model, call, |_| false)
     }
 
-    /// The same, where some webhooks still answer though their last backend is ending.
+    /// Like [`Self::admits`], but treats the webhooks selected by `answers` as available even if
+    /// their last backend is terminating.
     pub(super) fn admits_where(
         &self,
         model: &Model<'a>,
@@ -63,7 +64,7 @@ impl<'a> State<'a> {
             })
     }
 
-    /// Webhooks of a request that have no ready endpoint now.
+    /// Returns the request's webhooks that currently have no ready endpoint.
     pub fn unanswered<'m>(
         &self,
         model: &'m Model<'a>,

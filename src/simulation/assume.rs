@@ -1,16 +1,16 @@
-//! How what is not known is taken to be.
+//! Assumptions about facts that were not read or cannot be decided.
 //!
-//! The best and the worst of everything do not bound what can happen: a replacement that only may
-//! be created can take the room that another one needs, where that one's other node refuses it. So
-//! each class of unknowns is taken both ways, in every combination. Within a class all are taken
-//! alike.
+//! The all-best and all-worst cases do not bound the possible outcomes. For example, a replacement
+//! whose creation is uncertain can take the capacity that a second one needs, if that second one is
+//! also rejected by its other node. Each class of unknowns is therefore assumed both ways, in every
+//! combination. All unknowns of one class get the same assumption.
 
 use std::collections::BTreeSet;
 
 use crate::document::gap::Class;
 
-/// One way to take what is not known. The drain is played once for each; where the verdicts differ
-/// it is unknown.
+/// One combination of assumptions. The drain is simulated once per combination, and the verdict is
+/// unknown if the results differ.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Assume {
     worst: BTreeSet<Class>,
@@ -18,7 +18,7 @@ pub struct Assume {
 }
 
 impl Assume {
-    /// Every way to take these classes: the best of all first, the worst of all last.
+    /// Returns every combination of assumptions for `classes`, from all-best to all-worst.
     pub fn ways(classes: &BTreeSet<Class>) -> Vec<Self> {
         let mut ways = vec![Self::default()];
         for class in classes {
@@ -38,14 +38,14 @@ impl Assume {
         way
     }
 
-    /// Whether the worst is assumed: nodes refuse what may not fit, budgets allow nothing, what may
-    /// be refused is.
+    /// Returns whether the worst case is assumed for `class`: nodes reject pods that might not fit,
+    /// PDBs allow no disruption, and requests that might be rejected are rejected.
     pub fn worst(&self, class: Class) -> bool {
         self.worst.contains(&class)
     }
 
-    /// Whether budgets that were not read let one pod of a workload go at a time. Else, and unless
-    /// the worst of them is assumed, they do not exist.
+    /// Returns whether unread PDBs are assumed to allow one disruption per workload at a time.
+    /// Otherwise they are assumed not to exist, unless the worst case is assumed for them.
     pub fn one_at_a_time(&self) -> bool {
         self.one_at_a_time
     }

@@ -1,4 +1,4 @@
-//! The cluster before a drain, and what all drains from it look up.
+//! The cluster before a drain, with lookup caches shared by all drains that start from it.
 
 use std::cell::{OnceCell, RefCell, RefMut};
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,45 +22,45 @@ use crate::kubernetes::workloads::{self, WorkloadKey};
 
 use super::pending;
 
-/// What a drain starts from.
+/// The initial state of a drain: a snapshot and its lazily built indexes.
 #[derive(Clone, Debug)]
 pub struct Before<'a> {
-    /// Who is on which node.
+    /// The pods on each node.
     pub placement: Placement<'a>,
-    /// By namespace.
+    /// Membership caches, keyed by namespace.
     members: Rc<RefCell<HashMap<String, Members>>>,
-    /// Where the control plane runs: no drain moves any of it.
+    /// Where the control plane runs. No drain moves it.
     pub control_plane: Rc<Result<ControlPlane<'a>, NotRead>>,
     leases: Rc<OnceCell<ByHolder>>,
     unbound: Rc<OnceCell<Vec<Vec<PodId>>>>,
     lowest_priority: Rc<OnceCell<i64>>,
     autoscaler: Rc<OnceCell<Option<String>>>,
-    /// By namespace and name, the pods for which the scheduler found no node though one takes them
-    /// by all that was read, with what it said.
+    /// Pods that the scheduler marked Unschedulable although the snapshot shows a node that fits.
+    /// Maps namespace and name to the scheduler's message.
     pub unexplained: Rc<BTreeMap<(String, String), String>>,
 }
 
 type Pods = Rc<Vec<PodId>>;
 
-/// The pods that one controller made, without those that are finished or terminating.
+/// The active pods of one controller, excluding finished and terminating ones.
 #[derive(Clone, Debug)]
 pub struct Made {
-    /// Its name.
+    /// The controller's name.
     pub controller: String,
     pub pods: Vec<Member>,
 }
 
-/// A pod of a workload, with what each drain from its workload asks.
+/// A workload's pod, with the properties that every simulation looks up.
 #[derive(Clone, Copy, Debug)]
 pub struct Member {
     pub index: PodId,
     pub ready: bool,
-    /// Whether it has a node.
+    /// Whether the pod is bound to a node.
     pub bound: bool,
 }
 
-/// Which pods of a namespace belong to what, each looked up when it is first asked for: that takes
-/// a look at every pod there.
+/// The pods of one namespace by workload, PDB and Service port. Entries are computed on first use,
+/// because each one scans the whole namespace.
 #[derive(Clone, Debug, Default)]
 struct Members {
     workloads: OnceCell<HashMap<WorkloadKey, Rc<Vec<Made>>>>,
@@ -75,7 +75,7 @@ impl Member {
 }
 
 impl<'a> Before<'a> {
-    /// The cluster as read.
+    /// Builds the initial state from a snapshot.
     pub fn new(snapshot: &'a Snapshot) -> Self {
         let placement = Placement::new(snapshot);
         Self {
@@ -90,8 +90,8 @@ impl<'a> Before<'a> {
         }
     }
 
-    /// The cluster that follows this one, where the pods with these indexes are others, and nothing
-    /// else is.
+    /// Advances to `snapshot`, which must differ from the current one only in `pods`. Keeps the
+    /// caches that are still valid.
     pub fn follow(&mut self, snapshot: &'a Snapshot, pods: &BTreeSet<PodId>) {
         let members = Rc::make_mut(&mut self.members).get_mut();
         for pod in pods {
@@ -110,17 +110,15 @@ impl<'a> Before<'a> {
         self.placement.follow(snapshot, pods);
     }
 
-    /// What was read.
     pub fn snapshot(&self) -> &'a Snapshot {
         self.placement.snapshot()
     }
 
-    /// Whether the kubelet of a pod's node answers, as [`Snapshot::node_answers`] says it.
+    /// Returns whether the kubelet on the pod's node is reachable. See [`Snapshot::node_answers`].
     pub fn node_answers(&self, pod: &Pod) -> bool {
         self.placement.all_answer() || pod.node().is_none_or(|node| !self.placement.is_silent(node))
     }
 
-    /// A pod by its index.
     pub fn pod(&self, pod: PodId) -> &'a Pod {
         self.snapshot().pods.at(pod)
     }
@@ -129,7 +127,7 @@ impl<'a> Before<'a> {
         RefMut::map(self.members.borrow_mut(), |all| all.entry(namespace.to_owned()).or_default())
     }
 
-    /// The pods of a workload that were read, by their controllers.
+    /// Returns a workload's pods in the snapshot, grouped by controller.
     pub fn of_workload(&self, key: &WorkloadKey) -> Rc<Vec<Made>> {
         let members = self.members(&key.namespace);
         let workloads = members.workloads.get_or_init(|| self.workloads(&key.namespace));
@@ -142,7 +140,7 @@ impl<'a> Before<'a> {
         let mut owned = pods
             .filter_map(|(index, pod)| Some((index, pod, pod.metadata.controller()?)))
             .peekable();
-        // Pods of one controller stand side by side.
+        // Pods of one controller are usually adjacent, so the owner is resolved once per group.
         while let Some((first, pod, reference)) = owned.next() {
             let rest = std::iter::from_fn(|| owned.next_if(|(.., other)| *other == reference));
             let all = std::iter::once((first, pod)).chain(rest.map(|(index, pod, _)| (index, pod)));
@@ -160,8 +158,8 @@ impl<'a> Before<'a> {
         workloads.into_iter().map(|(key, made)| (key, Rc::new(made))).collect()
     }
 
-    /// The pods under a budget that were read, and whether another budget selects one of
-    /// them too.
+    /// Returns the pods in the snapshot that a PDB selects, and whether another PDB also selects
+    /// any of them.
     pub fn under(&self, budget: &PodDisruptionBudget) -> (Pods, bool) {
         let mut members = self.members(&budget.metadata.namespace);
         let known = members.budgets.entry(&raw const *budget);
@@ -179,7 +177,7 @@ impl<'a> Before<'a> {
         (Rc::new(pods), shared)
     }
 
-    /// The pods that answer behind a Service's port, among those that were read.
+    /// Returns the pods in the snapshot that serve a Service port.
     pub fn answering(&self, route: &PodRoute<'a>) -> Pods {
         let namespace = &route.service().metadata.namespace;
         let answers = || self.in_namespace(namespace).filter(|pod| route.answers(self.pod(*pod)));
@@ -188,12 +186,12 @@ impl<'a> Before<'a> {
         members.routes.entry(place).or_insert_with(|| Rc::new(answers().collect())).clone()
     }
 
-    /// The pods that wait for a scheduler, those of one controller together.
+    /// Returns the pods that are waiting to be scheduled, grouped by controller.
     pub fn unbound(&self) -> &[Vec<PodId>] {
         self.unbound.get_or_init(|| pending::unbound(&self.snapshot().pods))
     }
 
-    /// The lowest priority of a pod that has a node: who has no higher one preempts nobody.
+    /// Returns the lowest priority of any bound pod. A pod needs a higher priority to preempt.
     pub fn lowest_priority(&self) -> i64 {
         *self.lowest_priority.get_or_init(|| {
             let pods = self.snapshot().pods.seen();
@@ -202,12 +200,12 @@ impl<'a> Before<'a> {
         })
     }
 
-    /// What adds nodes for Pending pods, as a person would name it.
+    /// Returns the display name of the autoscaler that adds nodes for Pending pods, if any.
     pub fn autoscaler(&self) -> Option<&str> {
         self.autoscaler.get_or_init(|| autoscaling::autoscaler(self.snapshot())).as_deref()
     }
 
-    /// The leases that one of the pods may hold.
+    /// Returns the leases that any of `pods` may hold.
     pub fn leases_of(
         &self,
         pods: impl Iterator<Item = &'a Pod>,
@@ -222,6 +220,7 @@ impl<'a> Before<'a> {
     }
 }
 
+/// Finds the pods that the scheduler marked Unschedulable although a node appears to fit them.
 fn unexplained(placement: &Placement<'_>) -> BTreeMap<(String, String), String> {
     let pods = &placement.snapshot().pods;
     let mut found = BTreeMap::new();
@@ -248,7 +247,8 @@ fn unexplained(placement: &Placement<'_>) -> BTreeMap<(String, String), String> 
     found
 }
 
-/// Whether a pod belongs to all that the one belongs to whose place it took.
+/// Returns whether `new` belongs to the same workload, PDBs and Service ports as the pod that it
+/// replaces.
 fn belong_alike(old: &Pod, new: &Pod) -> bool {
     old.metadata.labels == new.metadata.labels
         && old.metadata.controller() == new.metadata.controller()
@@ -256,8 +256,8 @@ fn belong_alike(old: &Pod, new: &Pod) -> bool {
         && ports(old).eq(ports(new))
 }
 
-/// What decides whether a pod counts for its workload, and answers behind a Service that selects
-/// it.
+/// Returns the properties that decide whether a pod counts towards its workload and serves a
+/// Service that selects it.
 fn answers(pod: &Pod) -> (bool, bool, bool, bool) {
     (
         pod.node().is_some(),
@@ -267,7 +267,7 @@ fn answers(pod: &Pod) -> (bool, bool, bool, bool) {
     )
 }
 
-/// The ports of its containers, by which a Service may name them.
+/// Returns the container ports, which a Service may refer to by name.
 fn ports(pod: &Pod) -> impl Iterator<Item = (&Option<String>, &ContainerPort)> {
     let containers = pod.spec.init_containers.iter().chain(&pod.spec.containers);
     containers

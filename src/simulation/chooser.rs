@@ -1,17 +1,18 @@
-//! Who decides what nobody can know beforehand: which of the best nodes the scheduler takes, who
-//! comes first, how long something lasts.
+//! Resolves the nondeterministic choices of a simulation run: which of the best nodes the scheduler
+//! picks, which request arrives first, and how long something takes.
 //!
-//! A play asks, and does not know which way it is: [`Chooser::drawn`] decides by chance from a
-//! fixed seed, so that the same cluster always gets the same answer; [`Chooser::listed`] goes
-//! through every way, one play each.
+//! A run does not know which mode its chooser is in. [`Chooser::drawn`] picks at random from a
+//! fixed seed, so the same cluster always gets the same answer. [`Chooser::listed`] enumerates the
+//! tree of choices depth-first, one path per run.
 
 use fastrand::Rng;
 
-/// Decides what is open in a play.
+/// The source of the choices in a simulation run.
 #[derive(Debug)]
 pub struct Chooser {
     way: Way,
-    /// How many ways the play would have had to go, by what was open on the way that it took.
+    /// The product of the option counts along the current path, which estimates the number of
+    /// paths.
     ways: usize,
 }
 
@@ -21,7 +22,7 @@ enum Way {
     Listed { forks: Vec<Fork>, next: usize },
 }
 
-/// A choice that was made.
+/// A choice point on the current path.
 #[derive(Debug)]
 struct Fork {
     taken: usize,
@@ -29,17 +30,17 @@ struct Fork {
 }
 
 impl Chooser {
-    /// By chance.
+    /// Creates a chooser that picks at random from `seed`.
     pub fn drawn(seed: u64) -> Self {
         Self { way: Way::Drawn(Rng::with_seed(seed)), ways: 1 }
     }
 
-    /// The first of all ways; [`Chooser::advance`] goes on to the next.
+    /// Creates an exhaustive chooser at its first path. [`Chooser::advance`] moves to the next.
     pub fn listed() -> Self {
         Self { way: Way::Listed { forks: Vec::new(), next: 0 }, ways: 1 }
     }
 
-    /// One of so many, by its number.
+    /// Picks an index in `0..of`.
     pub fn pick(&mut self, of: usize) -> usize {
         if of < 2 {
             return 0;
@@ -57,18 +58,18 @@ impl Chooser {
         }
     }
 
-    /// Yes or no.
+    /// Picks a boolean.
     pub fn either(&mut self) -> bool {
         self.pick(2) == 1
     }
 
-    /// How many ways there are, by what was open on this one.
+    /// Estimates the total number of paths from the choices made on the current one.
     pub fn ways(&self) -> usize {
         self.ways
     }
 
-    /// Goes on to a way that was not played yet: the last choice that has another one falls
-    /// differently. False where none is left; chance never ends.
+    /// Moves to the next unexplored path by changing the last choice that has an option left.
+    /// Returns `false` if there is none. A random chooser always returns `true`.
     pub fn advance(&mut self) -> bool {
         self.ways = 1;
         let Way::Listed { forks, next } = &mut self.way else {
@@ -90,7 +91,7 @@ impl Chooser {
 mod tests {
     use super::*;
 
-    /// A play with a choice that is open only after one of the ways that the first can fall.
+    /// Simulates a run whose second choice exists for only one result of the first.
     fn play(chooser: &mut Chooser) -> (usize, usize) {
         let first = chooser.pick(3);
         let second = if first == 1 { 10 + chooser.pick(2) } else { chooser.pick(1) };

@@ -1,5 +1,5 @@
-//! Places in the lists of a model. Each list has a type of its own for them, so that a workload
-//! cannot be looked up by the place of its controller.
+//! Typed indexes into the lists of a model. Each list has its own index type, so that a
+//! controller's index cannot be used to look up a workload.
 
 use std::marker::PhantomData;
 use std::ops::{Deref, DerefMut, Index, IndexMut};
@@ -7,25 +7,25 @@ use std::ops::{Deref, DerefMut, Index, IndexMut};
 use crate::cluster::ids::ids;
 
 ids! {
-    /// The place of a workload in [`Model::workloads`](super::model::Model::workloads).
+    /// An index into [`Model::workloads`](super::model::Model::workloads).
     WorkloadId
-    /// The place of a webhook in [`Model::hooks`](super::model::Model::hooks).
+    /// An index into [`Model::hooks`](super::model::Model::hooks).
     WebhookId
-    /// The place of what answers in [`Model::backends`](super::model::Model::backends).
+    /// An index into [`Model::backends`](super::model::Model::backends).
     BackendId
-    /// The place of a disruption budget in [`Model::budgets`](super::model::Model::budgets).
+    /// An index into [`Model::budgets`](super::model::Model::budgets).
     BudgetId
-    /// The place of a controller in [`Model::controllers`](super::model::Model::controllers).
+    /// An index into [`Model::controllers`](super::model::Model::controllers).
     ControllerId
-    /// The place of a pod among those that a drain may evict.
+    /// An index into the candidates: the pods that a drain may evict or cause to be preempted.
     CandidateId
-    /// The place of a pod in [`Model::waiting`](super::model::Model::waiting).
+    /// An index into [`Model::waiting`](super::model::Model::waiting).
     WaitingId
-    /// The place of a replacement in [`State::replacements`](super::state::State::replacements).
+    /// An index into [`State::replacements`](super::state::State::replacements).
     ReplacementId
 }
 
-/// A list whose entries are found by their ids.
+/// A vector indexed by the id type `I`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct List<I, T> {
     entries: Vec<T>,
@@ -39,13 +39,13 @@ impl<I, T> Default for List<I, T> {
 }
 
 impl<I: From<usize>, T> List<I, T> {
-    /// Puts an entry at the end.
+    /// Appends an entry and returns its id.
     pub fn add(&mut self, entry: T) -> I {
         self.entries.push(entry);
         I::from(self.entries.len() - 1)
     }
 
-    /// Takes out an entry. Those after it have other ids then.
+    /// Removes an entry, which shifts the ids of all later entries.
     pub fn remove(&mut self, id: I)
     where
         I: Into<usize>,
@@ -53,7 +53,7 @@ impl<I: From<usize>, T> List<I, T> {
         self.entries.remove(id.into());
     }
 
-    /// An entry, if there is one.
+    /// Returns the entry, or `None` if the id is out of range.
     pub fn get(&self, id: I) -> Option<&T>
     where
         I: Into<usize>,
@@ -61,27 +61,27 @@ impl<I: From<usize>, T> List<I, T> {
         self.entries.get(id.into())
     }
 
-    /// The ids of the entries. They do not borrow the list.
+    /// Iterates over all ids without borrowing the list.
     pub fn ids(&self) -> impl DoubleEndedIterator<Item = I> + use<I, T> {
         (0..self.entries.len()).map(I::from)
     }
 
-    /// The entries with their ids.
+    /// Iterates over the entries with their ids.
     pub fn with_ids(&self) -> impl Iterator<Item = (I, &T)> {
         self.entries.iter().enumerate().map(|(place, entry)| (I::from(place), entry))
     }
 
-    /// The first entry of which it is so.
+    /// Returns the id of the first matching entry.
     pub fn find(&self, is: impl Fn(&T) -> bool) -> Option<I> {
         self.entries.iter().position(is).map(I::from)
     }
 
-    /// The ids of the entries of which it is so.
+    /// Returns the ids of all matching entries.
     pub fn ids_where(&self, is: impl Fn(&T) -> bool) -> Vec<I> {
         self.with_ids().filter(|(_, entry)| is(entry)).map(|(id, _)| id).collect()
     }
 
-    /// Something else for each entry, found by the same ids.
+    /// Maps each entry into a new list with the same ids.
     pub fn map<U>(&self, each: impl Fn(&T) -> U) -> List<I, U> {
         List { entries: self.entries.iter().map(each).collect(), id: PhantomData }
     }

@@ -1,18 +1,22 @@
-//! A drain played out by the rules of [`crate::kubernetes`].
+//! Simulates a drain using the rules in [`crate::kubernetes`].
 //!
 //! ```text
-//! Before ──► Model ─► Plays ──► Play ──► State ──► Trace
-//! the        who      how       one      one       what came
-//! cluster    takes    often     drain    moment    of it, for
-//!            part               │                  the checks
-//!                               └─ asks its Chooser
+//! Before ───► Model ───► Plays ─────► Play ─────► State ───► Trace
+//! initial     affected   run count,   one run     result     all results,
+//! cluster     objects    strategies    │          of a run   for the checks
+//!                                      └─ asks its Chooser
 //! ```
 //!
-//! [`before`] is what a drain starts from. [`model`] gathers once what takes part: the pods on the
-//! drained nodes, their owners, the budgets over them, and what is served by them. A play changes a
-//! [`state`], an overlay over the immutable snapshot, round by round to the end of the drain;
-//! whatever is open on the way its [`chooser`] decides. [`plays`] says how often that is done. What
-//! is the same in all plays is certain, what happens in some is possible.
+//! The entry point is [`trace::play`]. [`before`] indexes the initial cluster. [`model`] collects
+//! the objects that affect the drain: the pods on the drained nodes, their controllers, their PDBs
+//! and the services that they back. One simulation run (a *play*) then updates a [`state`], an
+//! overlay on the immutable snapshot, round by round until the drain ends. Its [`chooser`] resolves
+//! every nondeterministic step. [`plays`] decides how many runs are needed. A result is *certain*
+//! if it occurs in all runs, and *possible* if it occurs in some.
+//!
+//! Missing data is handled one level up, by repeating the whole simulation for each combination of
+//! assumptions in [`assume`]. [`uncordoned`] and [`successor`] continue from a final state to the
+//! recovered cluster and to the input of the next drain.
 
 pub mod api_call;
 pub mod assume;

@@ -1,9 +1,9 @@
-//! Pods that were Pending before the drain, of workloads that take no part in it.
+//! Pods that were Pending before the drain and belong to workloads that it does not affect.
 //!
-//! The scheduler tries them again whenever something changes
-//! (`pkg/scheduler/backend/queue/scheduling_queue.go`), so they may take the place that a
-//! replacement needs. Where they go is not played: a replacement that they can keep from every node
-//! is undecided.
+//! The scheduler retries them whenever the cluster changes
+//! (`pkg/scheduler/backend/queue/scheduling_queue.go`), so they may take the capacity that a
+//! replacement needs. Their placement is not simulated. Instead, a replacement is reported as
+//! undecided if they could keep it off every node.
 
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{Pod, PodSpec};
@@ -16,23 +16,23 @@ use crate::kubernetes::scheduling::{
 use super::model::Model;
 use super::plays::related;
 
-/// Pods that wait for a node and are alike: those of one controller are taken to be, and others are
-/// where nothing but their room tells them apart.
+/// A group of equivalent Pending pods that compete with replacements. Pods are grouped if they have
+/// the same controller, or if they need the same from a node and only compete for resources.
 #[derive(Debug)]
 pub struct PendingRival<'a> {
-    /// The first of them.
+    /// The first pod of the group.
     pub pod: &'a Pod,
     incoming: Incoming<'a>,
     prepared: Prepared<'a>,
-    /// What they request in sum.
+    /// The total resource requests of the group.
     pub(super) load: Load<'a>,
-    /// The node on which others make way for them.
+    /// The node that is nominated for the pods after a preemption.
     nominated: Option<NodeId>,
-    /// Whether it matters to nobody that takes part which of them is where, nor to them who is.
+    /// Whether the pods interact with the simulated ones only through resource usage.
     indifferent: bool,
 }
 
-/// The pods that wait for a scheduler, those of one controller together.
+/// Returns the pods that are waiting to be scheduled, grouped by controller.
 pub(super) fn unbound(pods: &Listing<Pod>) -> Vec<Vec<PodId>> {
     let mut kinds: Vec<Vec<PodId>> = Vec::new();
     for (index, pod) in pods.seen().ids().zip(pods.seen()).filter(|(_, pod)| is_schedulable(pod)) {
@@ -59,7 +59,7 @@ fn same_controller(one: &Pod, other: &Pod) -> bool {
         && one.controller() == other.controller()
 }
 
-/// The pods that may find a node once what the drain removes is gone.
+/// Returns the Pending pods that may fit on a node once the drained pods are gone.
 pub(super) fn pending_rivals<'a>(model: &Model<'a>) -> Vec<PendingRival<'a>> {
     let kinds = model.before.unbound();
     if kinds.is_empty() || !model.removes_anything() {
@@ -81,8 +81,8 @@ pub(super) fn pending_rivals<'a>(model: &Model<'a>) -> Vec<PendingRival<'a>> {
     pending_rivals
 }
 
-/// Lets those that take no part in the drain have its nodes before anybody else, once these are
-/// uncordoned; those that find a place there.
+/// Binds unrelated Pending pods to the uncordoned nodes ahead of any replacement. Returns the pods
+/// that fit.
 pub(super) fn take_places<'a>(model: &Model<'a>, placement: &mut Placement<'a>) -> Vec<&'a Pod> {
     let mut placed = Vec::new();
     for kind in model.before.unbound() {
@@ -100,13 +100,14 @@ pub(super) fn take_places<'a>(model: &Model<'a>, placement: &mut Placement<'a>) 
     placed
 }
 
-/// Whether a pod that was Pending takes part.
+/// Returns whether a Pending pod is part of the simulation.
 fn plays(model: &Model<'_>, pod: &Pod) -> bool {
     model.waiting.iter().any(|waiting| std::ptr::eq(waiting.pod, pod))
 }
 
 impl<'a> PendingRival<'a> {
-    /// Pods with these indexes, which are alike; `None` where they take part, or find no node.
+    /// Builds a group from equivalent pods. Returns `None` if they are all part of the simulation,
+    /// or if no node fits them.
     fn new(model: &Model<'a>, placement: &Placement<'a>, kind: &[PodId]) -> Option<Self> {
         let pod =
             kind.iter().map(|index| model.before.pod(*index)).find(|pod| !plays(model, pod))?;
@@ -125,7 +126,7 @@ impl<'a> PendingRival<'a> {
         (!new.nodes(placement).is_empty()).then_some(new)
     }
 
-    /// The nodes that may take one of them.
+    /// Returns the nodes on which one of the pods may fit.
     fn nodes(&self, placement: &Placement<'a>) -> NodeSet {
         let mut nodes: NodeSet = self.nominated.into_iter().collect();
         for taking in scheduling::fitting(placement, &self.prepared).values() {
@@ -148,13 +149,13 @@ impl<'a> PendingRival<'a> {
             && self.prepared.asks_the_same_of_a_node(&other.prepared)
     }
 
-    /// Whether it matters to a pod where they go, but for the room that they take.
+    /// Returns whether the group's placement affects `pod` other than through resource usage.
     pub(super) fn is_minded_by(&self, pod: &Incoming<'a>) -> bool {
         related(pod, &self.incoming) || shares_claim(pod, &self.incoming)
     }
 }
 
-/// Who may keep a pod, which requests `load`, from all of the nodes that take it now.
+/// Returns a rival that could keep `pod`, which requests `load`, off all of its feasible `nodes`.
 pub(super) fn in_the_way<'c, 'a>(
     pending_rivals: &'c [PendingRival<'a>],
     placement: &Placement<'a>,
@@ -170,7 +171,7 @@ pub(super) fn in_the_way<'c, 'a>(
         placement.keeps_room_for(load, std::slice::from_ref(nodes), 0, &load_of(others))
     };
     let mut others: Vec<_> = pending_rivals.iter().collect();
-    // Where there is room for all, it does not matter where each may go.
+    // If there is capacity for all rivals, there is no need to filter nodes for each.
     if others.is_empty() || leaves_room(&others) {
         return None;
     }
@@ -184,7 +185,7 @@ fn load_of<'a>(rivals: &[&PendingRival<'a>]) -> Load<'a> {
     all
 }
 
-/// Whether both use one claim, which only one of them may get.
+/// Returns whether both pods use the same claim, which may be usable by only one of them.
 fn shares_claim(one: &Incoming<'_>, other: &Incoming<'_>) -> bool {
     fn claims(spec: &PodSpec) -> impl Iterator<Item = &str> {
         let claims =

@@ -1,19 +1,20 @@
-//! One drain, played from its start to its end.
+//! One simulation run of a drain, from start to end.
 //!
 //! ```text
-//! for each node:  refused? ──► next node
-//!   round:        evict what budgets and webhooks let go
-//!                 ├─ controllers make replacements ─► the scheduler places them, or they wait
-//!                 ├─ what ended leaves its room, kubelets report
-//!                 └─ until nothing moves: budgets count anew
-//!                 until a round lets nothing go ──► finishes, fails or hangs
+//! for each node:  refused by kubectl's filters? ──► next node
+//!   each round:   evict the pods that PDBs and webhooks allow
+//!                 ├─ controllers create replacements ─► the scheduler places them, or they wait
+//!                 ├─ terminated pods free their capacity, kubelets report status
+//!                 └─ at the fixpoint, PDBs are recomputed
+//!                 a round removes nothing ──► the drain finishes, fails or hangs
 //! ```
 //!
-//! Some things cannot be predicted: which node the scheduler picks, the order in which evictions arrive, how
-//! fast replacements become Ready, how long a pod takes to end, whether a pod is replaced before
-//! the next one of its round is evicted. For each the play asks its [`Chooser`]. Assumed: up to
-//! ten evictions arrive together, and a terminating backend no longer answers; but a replacement
-//! that is made at once may be admitted by it.
+//! The run asks its [`Chooser`] about everything that cannot be predicted: which node the scheduler
+//! picks, the order in which evictions arrive, how fast replacements become Ready, how long a pod
+//! takes to terminate, and whether a pod is replaced before the next one of its round is evicted.
+//!
+//! It assumes that up to ten evictions arrive together, and that a terminating backend no longer
+//! serves requests, although it may still admit a replacement that is created immediately.
 
 mod scheduler;
 mod too_late;
@@ -32,10 +33,10 @@ use super::model::{Model, count};
 use super::plays::{Plays, Strategy, spread_by};
 use super::state::{PodFate, State};
 
-/// How long kubectl waits after a 429 before it asks again.
+/// The delay before kubectl retries an eviction after a 429 response.
 const RETRY: Duration = Duration::from_secs(5);
 
-/// One play of a drain.
+/// One simulation run of a drain.
 pub(super) struct Play<'p, 'a, 'b> {
     pub(super) plays: &'p Plays<'a, 'b>,
     pub(super) model: &'b Model<'a>,
@@ -43,12 +44,12 @@ pub(super) struct Play<'p, 'a, 'b> {
     pub(super) chooser: &'p mut Chooser,
 }
 
-/// What is accepted and what fails in one round.
+/// The removals that are accepted or fail in one round.
 #[derive(Debug, Default)]
 struct Removals {
     accepted: Vec<CandidateId>,
     failed: Vec<CandidateId>,
-    /// The budgets that let some go.
+    /// The PDBs that were asked for an allowed disruption.
     budgets: Vec<BudgetId>,
 }
 
@@ -67,7 +68,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         Self { model: plays.model, plays, strategy, chooser }
     }
 
-    /// Plays on to the end of the drain.
+    /// Runs the simulation from `state` to the end of the drain.
     pub(super) fn drain(&mut self, mut state: State<'a>) -> State<'a> {
         while state.turn < self.model.nodes.len() {
             let outcome = match self.model.refused(state.turn) {
@@ -79,7 +80,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         state
     }
 
-    /// kubectl's rounds on one node.
+    /// Simulates kubectl's eviction rounds on the current node.
     fn node(&mut self, state: &mut State<'a>) -> DrainOutcome {
         loop {
             let removals = match self.model.flags.disable_eviction {
@@ -103,7 +104,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
                     outcome => outcome,
                 };
             }
-            // What a round left is asked for again after a while, which may be too late.
+            // kubectl retries the remaining pods after a delay, which may exceed `--timeout`.
             let late =
                 self.model.flags.timeout.is_some_and(|timeout| RETRY * state.round >= timeout);
             if late && self.chooser.either() {
@@ -113,7 +114,8 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         }
     }
 
-    /// Whether pods that waited for a node have found one by the time that kubectl asks again.
+    /// Schedules the pods that were already Pending, as may happen before kubectl's first retry.
+    /// Returns whether any was placed, and leaves `state` unchanged otherwise.
     fn others_land_first(&mut self, state: &mut State<'a>) -> bool {
         if state.round > 0 || self.model.waiting.is_empty() {
             return false;
@@ -128,8 +130,8 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         some
     }
 
-    /// Whether `--timeout` may end the waiting before the last round's pods, which may take all of
-    /// their grace period, are gone.
+    /// Returns whether `--timeout` may expire before the last round's pods are gone, given that
+    /// they may use their full grace period.
     fn may_be_late(&self, state: &State<'a>) -> bool {
         let graces =
             self.turn(state).map(|index| self.model.flags.grace(self.model.candidates[index].pod));
@@ -142,7 +144,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
     fn end_turn(&self, state: &mut State<'a>, outcome: DrainOutcome) {
         state.ended.push(outcome);
         state.round = 0;
-        // Without a timeout kubectl never comes to the next node.
+        // Without a timeout, kubectl never reaches the next node.
         let over = outcome == DrainOutcome::Hangs && self.model.flags.timeout.is_none();
         state.turn = if over { self.model.nodes.len() } else { state.turn + 1 };
         for replacement in state.replacements.iter_mut() {
@@ -150,14 +152,14 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         }
     }
 
-    /// How a turn ends in which nothing more is accepted.
+    /// Returns the outcome for the current node once no more removals are accepted.
     fn outcome(&self, state: &State<'a>) -> DrainOutcome {
         let failed = self.turn(state).any(|index| matches!(state.fates[index], PodFate::Failed(_)));
         let mut candidates = self.model.candidates.iter();
         if candidates.any(|other| other.turn == state.turn && self.model.awaited(other)) {
             return DrainOutcome::Hangs;
         }
-        // The first error ends plain deletions, and nothing is waited for.
+        // With plain deletes, kubectl returns on the first error without waiting.
         let waits = !(failed && self.model.flags.disable_eviction)
             && self.turn(state).any(|index| self.waits(state, index));
         match (waits, failed) {
@@ -167,9 +169,9 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         }
     }
 
-    /// Whether kubectl waits for a pod for as long as it waits at all. One that does not end is
-    /// passed over `--skip-wait-for-delete-timeout` after it should have
-    /// (`k8s.io/kubectl/pkg/drain/drain.go`, waitForDelete).
+    /// Returns whether kubectl waits for the pod until the timeout, or forever if there is none. It
+    /// skips a stuck pod once `--skip-wait-for-delete-timeout` has passed since the pod should have
+    /// ended (`k8s.io/kubectl/pkg/drain/drain.go`, waitForDelete).
     fn waits(&self, state: &State<'a>, index: CandidateId) -> bool {
         let flags = &self.model.flags;
         let skip =
@@ -186,7 +188,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         }
     }
 
-    /// The pods that kubectl removes in this turn.
+    /// Returns the pods that kubectl removes from the current node.
     fn turn(&self, state: &State<'a>) -> impl Iterator<Item = CandidateId> + use<'a, 'b> {
         let (turn, model) = (state.turn, self.model);
         model.candidates.ids().filter(move |index| {
@@ -194,7 +196,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         })
     }
 
-    /// Plain deletes: one after the other, and the first error stops.
+    /// Simulates plain deletes, which are sent one at a time and stop at the first error.
     fn deletions(&self, state: &State<'a>) -> Removals {
         let mut removals = Removals::default();
         if self.turn(state).any(|index| matches!(state.fates[index], PodFate::Failed(_))) {
@@ -210,8 +212,8 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         removals
     }
 
-    /// The pods for which their operators make room, once their evictions were refused and nothing
-    /// else moves.
+    /// Returns the pods that their operators unblock after a rejected eviction. Called only when
+    /// nothing else makes progress.
     fn moved_by_operators(&self, state: &State<'a>) -> Removals {
         let waiting = self.turn(state).filter(|index| state.fates[*index] == PodFate::Here);
         Removals {
@@ -223,7 +225,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         }
     }
 
-    /// Whether the operator of a pod makes room for it once its eviction was refused.
+    /// Returns whether the pod's operator unblocks it after a rejected eviction.
     fn operator_unblocks(&self, state: &State<'a>, index: CandidateId) -> bool {
         let candidate = &self.model.candidates[index];
         let mut budgets = candidate.budgets.iter().map(|budget| &self.model.budgets[*budget]);
@@ -232,7 +234,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
             || candidate.removal.denied.is_some_and(Denied::retried) && !state.operators_deny
     }
 
-    /// What the eviction API accepts now.
+    /// Returns the evictions that the API server accepts or fails in this state.
     fn evictions(&mut self, state: &State<'a>) -> Removals {
         let mut removals = Removals::default();
         let mut costly: BTreeMap<BudgetId, Vec<CandidateId>> = BTreeMap::new();
@@ -246,7 +248,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
                 removals.failed.push(index);
                 continue;
             }
-            // It is asked again and again.
+            // kubectl keeps retrying these rejections, so the pod neither leaves nor fails.
             if moved_by == Some(true)
                 || candidate.removal.denied.is_some()
                 || state.refused_by_judge(self.model, index)
@@ -279,7 +281,8 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         removals
     }
 
-    /// Who of the pods under a budget is evicted first, those of one kind being alike.
+    /// Chooses which `allowed` of a PDB's pods are evicted first. Equivalent pods are grouped, so
+    /// that swapping them does not count as a different choice.
     fn share(&mut self, pods: &[CandidateId], allowed: usize) -> Vec<CandidateId> {
         if pods.len() <= allowed {
             return pods.to_vec();
@@ -287,8 +290,8 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         let mut kinds: BTreeMap<_, Vec<CandidateId>> = BTreeMap::new();
         for index in pods {
             let candidate = &self.model.candidates[*index];
-            // Whether the leader is among those that go matters too. The node's own lease, if read,
-            // is common to all.
+            // A lease holder is not equivalent to its siblings. The node's own lease, if it was
+            // read, is common to all of them.
             let leases = self.model.before.leases_of(std::iter::once(candidate.pod));
             let leases: Vec<_> =
                 leases.map(|lease| (&lease.metadata.namespace, &lease.metadata.name)).collect();
@@ -306,8 +309,8 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         let mut kinds: Vec<Vec<CandidateId>> = kinds.into_values().collect();
         let mut share = Vec::new();
         while share.len() < allowed {
-            // One kind after the other, so that no share comes up twice, and as long as enough are
-            // left.
+            // Only move forward through the groups, so that no subset is chosen twice, and only as
+            // far as enough pods remain.
             let left = |from: usize| kinds[from..].iter().map(Vec::len).sum::<usize>();
             let enough =
                 (0..kinds.len()).take_while(|from| left(*from) >= allowed - share.len()).count();
@@ -318,8 +321,8 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         share
     }
 
-    /// Notes how many replacements for pods of earlier nodes were certainly Ready: as many as a
-    /// budget needs to let these pods go.
+    /// Marks replacements from earlier nodes as certainly Ready, as many as the PDB needed in order
+    /// to accept these evictions.
     fn counted_on(&self, state: &mut State<'a>, budget: BudgetId, accepted: &[CandidateId]) {
         let entry = &self.model.budgets[budget];
         let unsure = state.replacements.ids_where(|replacement| {
@@ -337,11 +340,11 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         }
     }
 
-    /// Lets the removals happen and everything settle.
+    /// Applies one round of removals and lets the cluster settle.
     fn round(&mut self, state: &mut State<'a>, mut removals: Removals) {
         state.round += 1;
-        // A budget that allows another one within a turn saw the replacements of the earlier ones
-        // Ready.
+        // If a PDB allows another eviction on the same node, it has seen the earlier replacements
+        // become Ready.
         if state.round == 1 {
             for budget in &removals.budgets {
                 self.counted_on(state, *budget, &removals.accepted);
@@ -358,22 +361,22 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
             state.fates[*index] = PodFate::Failed(state.round);
         }
         let accepted = &removals.accepted;
-        // Who has no luck is evicted with all others, and comes after them.
+        // In an unlucky run all pods are evicted together, and the target is scheduled last.
         let unlucky = matches!(self.strategy, Strategy::Unlucky(_));
         let open =
             !unlucky && self.pace_matters(accepted) && !self.all_land_at_once(state, accepted);
         let one_after_another = open && self.chooser.either();
         for index in accepted {
             state.evict(self.model, *index);
-            // Controllers and the scheduler have the time to replace it before the next one.
+            // Controllers and the scheduler replace this pod before the next eviction.
             while one_after_another && (state.create(self.model) | self.schedule(state)) {}
         }
         state.note_lows(self.model);
         self.settle(state);
     }
 
-    /// Whether all replacements find a node even if all pods are evicted before the first is
-    /// replaced, where nothing else is open.
+    /// Returns whether the drain is order-independent and every replacement finds a node even if
+    /// all pods are evicted before the first is replaced.
     fn all_land_at_once(&mut self, state: &State<'a>, accepted: &[CandidateId]) -> bool {
         if !self.plays.order_independent {
             return false;
@@ -386,10 +389,10 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         later.placed() == later.replacements.len()
     }
 
-    /// Whether it matters that one replacement is placed before the next pod is evicted: a spread
-    /// constraint counts pods until they are evicted
-    /// (`pkg/scheduler/framework/plugins/podtopologyspread/common.go`, countPodsMatchSelector), and
-    /// an emptied domain may then be the smallest one.
+    /// Returns whether it matters if a replacement is placed before the next pod is evicted. A
+    /// topology spread constraint counts pods until they are evicted
+    /// (`pkg/scheduler/framework/plugins/podtopologyspread/common.go`, countPodsMatchSelector), so
+    /// an emptied domain may then become the minimum.
     fn pace_matters(&self, accepted: &[CandidateId]) -> bool {
         accepted.iter().any(|evicted| {
             let template = self.model.controller_of(*evicted).and_then(|it| it.template);
@@ -402,10 +405,12 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         })
     }
 
-    /// Lets pods end, replacements be created, placed and become Ready, until nothing moves.
+    /// Runs to a fixpoint: pods terminate, and replacements are created, scheduled and become
+    /// Ready.
     pub(super) fn settle(&mut self, state: &mut State<'a>) {
         loop {
-            // What is ending is still there when controllers and the scheduler first act.
+            // Terminating pods still occupy their nodes when controllers and the scheduler first
+            // act.
             let created = state.create(self.model);
             if self.schedule(state) {
                 continue;

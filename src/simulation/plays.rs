@@ -1,9 +1,37 @@
-//! How often a drain is played, and how.
+//! Decides how many simulation runs a drain gets, and which strategy each one uses.
 //!
-//! Where few choices are open each way is played once, and the answer is exact. Else they fall by
-//! chance, as the scheduler would take its nodes, until plays tell nothing new. Some plays more
-//! look for what seldom happens by chance: replacements land on any node that takes them, or where
-//! that hurts those of one workload most.
+//! # Exhaustive simulation
+//!
+//! A run is deterministic apart from the choices that it takes from its [`Chooser`], so the
+//! possible runs form a tree. The first run estimates the size of that tree. If it has at most 24
+//! paths, a depth-first enumeration runs each path once, and the result is exact for a scheduler
+//! that picks among its best-scoring nodes. If the estimate or the enumeration exceeds the limit,
+//! the runs are discarded and sampling takes over.
+//!
+//! # Sampled simulation
+//!
+//! Sampled runs make their choices at random from fixed seeds, and place replacements on nodes at
+//! or near the best score. Each final state is reduced to a set of facts, such as "this workload
+//! has no Ready pod". Sampling takes 12 to 40 runs, and stops once 8 in a row add no new fact. It
+//! then adds one run per order-dependent controller, up to 8, in which every tie goes against that
+//! controller. Large drains get proportionally fewer runs. Sampling can miss a rare outcome. Unless
+//! the drain is order-independent or the effort is quick, both modes are therefore followed by runs
+//! that ignore the scores: some place replacements on any feasible node, and some place them where
+//! they hurt one controller most.
+//!
+//! # Order independence
+//!
+//! Most drains do not need to explore scheduling at all, because each controller's replacements
+//! have the same result wherever the other pods go. This is proved per controller from sufficient
+//! conditions. The pods must need nothing but capacity from a node (no host ports, for example),
+//! and no hard spread constraint or required affinity may link them to another controller's pods or
+//! to a Pending pod. Their possible nodes must be all drained or all not drained. Finally, those
+//! nodes must keep enough capacity even if all other replacements and Pending pods are placed
+//! first. Pods that repel each other must do so by a single topology key, so that each one closes
+//! at most its own domain to the next. If this holds for every controller, none of them has a
+//! Pending pod, and no later drain is known, then one scheduling order represents all. Other
+//! choices, such as timing, are still explored. A property test compares this shortcut with full
+//! enumeration.
 
 mod facts;
 
@@ -29,81 +57,82 @@ use super::pending::{self, PendingRival};
 use super::play::Play;
 use super::state::{State, TerminationGrace};
 
-/// Up to so many ways are played one by one.
+/// Maximum number of paths that are enumerated exhaustively.
 const LISTED: usize = 24;
 
-/// So many plays where a few suffice.
+/// Maximum number of runs in a quick simulation.
 const QUICK: usize = 3;
 
-/// So many plays at least, and at most, where chance decides. Of a large drain fewer do: each tells
-/// of more pods.
+/// Minimum and maximum number of sampled runs. A large drain needs fewer, because each run covers
+/// more pods.
 const DRAWN: std::ops::RangeInclusive<usize> = 12..=40;
 
-/// Up to so many pods a drain gets all of its plays.
+/// Maximum number of candidates for which a drain gets the full number of runs.
 const SMALL: usize = 100;
 
-/// After so many plays in a row that tell nothing new the answer is steady.
+/// Number of consecutive runs without a new fact after which sampling stops.
 const STEADY: usize = 8;
 
-/// So many plays in which replacements land anywhere.
+/// Number of runs that place replacements on any feasible node.
 const ANYWHERE: usize = 12;
 
-/// So many workloads at most get a play of their own in which all goes against them.
+/// Maximum number of controllers that get a worst-case run of their own.
 const AGAINST: usize = 8;
 
-/// How replacements find their nodes in a play.
+/// The policy by which a run picks nodes for replacements.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Strategy {
-    /// On those that the scheduler scores best, or up to so many points below.
+    /// Picks a node that scores within this many points of the best.
     Scored(i64),
-    /// The same, but chance always falls against the replacements of one controller.
+    /// Picks a best-scoring node, but breaks every tie against this controller's replacements.
     Unlucky(ControllerId),
-    /// On any that takes them.
+    /// Picks any feasible node.
     Anywhere,
-    /// So that it hurts the replacements of one controller most.
+    /// Picks the feasible node that is worst for this controller's replacements.
     Against(ControllerId),
 }
 
-/// What plays came to.
+/// The combined result of all runs.
 #[derive(Debug)]
 pub struct Played<'a> {
-    /// The last moment of each play.
+    /// The final state of each run.
     pub final_states: Vec<State<'a>>,
-    /// What the scheduler's filters could not decide.
+    /// Facts that the scheduler's filters could not decide.
     pub gaps: BTreeSet<Gap>,
-    /// Namespace and name of pods that may be preempted and do not take part yet.
+    /// The namespace and name of each pod that may be preempted but is not yet in the model.
     pub victims: BTreeSet<(String, String)>,
 }
 
-/// A drain, and what its plays have in common.
+/// The context and caches that all runs of a drain share.
 pub struct Plays<'a, 'b> {
     pub(super) model: &'b Model<'a>,
     pub(super) drained: NodeSet,
     /// The nodes that later drains take.
     pub(super) later: NodeSet,
-    /// Pods that take no part and may take a place.
+    /// Pending pods outside the model that may take capacity from replacements.
     pub(super) pending_rivals: Vec<PendingRival<'a>>,
-    /// The controllers whose replacements may find a node or not, by where the others go.
+    /// The controllers whose replacements may or may not find a node, depending on where other pods
+    /// go.
     open: Vec<ControllerId>,
-    /// Whether it makes no difference where replacements go.
+    /// Whether the result is proved to be the same wherever replacements are placed.
     pub(super) order_independent: bool,
-    /// The replacements of each controller, as the scheduler's filters read them.
+    /// Each controller's template, preprocessed for the scheduler's filters.
     prepared: List<ControllerId, OnceCell<Prepared<'a>>>,
-    /// The same, asking for no room.
+    /// Like `prepared`, but without resource requests.
     weightless: List<ControllerId, OnceCell<Prepared<'a>>>,
-    /// The nodes that take a replacement of each controller before any other is placed.
+    /// Each controller's feasible nodes before any replacement is placed.
     at_first: List<ControllerId, OnceCell<NodeSet>>,
-    /// What the replacements of each controller prefer.
+    /// Each controller's inputs to node scoring.
     preferences: List<ControllerId, OnceCell<Preferences>>,
-    /// The controllers whose replacements find room wherever the scheduler's scores put the others.
-    /// That they may not where others are packed in a way that no scheduler would choose is no
-    /// news.
+    /// Whether each controller's replacements found capacity in all score-based runs. If so, later
+    /// runs ignore a lack of capacity, because it would only result from a packing that the
+    /// scheduler would not choose.
     roomy: List<ControllerId, bool>,
     pub(super) gaps: RefCell<BTreeSet<Gap>>,
     pub(super) victims: RefCell<BTreeSet<(String, String)>>,
 }
 
-/// Plays the drain as often as it takes.
+/// Simulates the drain, exhaustively if possible and by sampling otherwise.
 pub fn play<'a>(model: &Model<'a>) -> Played<'a> {
     let mut plays = Plays::new(model);
     let mut final_states = plays.usual();
@@ -116,7 +145,7 @@ pub fn play<'a>(model: &Model<'a>) -> Played<'a> {
     Played { final_states, gaps: plays.gaps.into_inner(), victims: plays.victims.into_inner() }
 }
 
-/// Whether a replacement of a controller found no node in some play, or only by preemption.
+/// Returns whether, in any run, a replacement of the controller stayed Pending or had to preempt.
 fn lacks_room(final_states: &[State<'_>], controller: ControllerId) -> bool {
     final_states.iter().any(|end| {
         let mut replacements = end.replacements.iter();
@@ -126,7 +155,7 @@ fn lacks_room(final_states: &[State<'_>], controller: ControllerId) -> bool {
 }
 
 impl<'a, 'b> Plays<'a, 'b> {
-    /// What the plays of this drain have in common.
+    /// Builds the shared context, and checks whether the drain is order-independent.
     pub fn new(model: &'b Model<'a>) -> Self {
         let mut plays = Self::for_one_look(model);
         let pending_rivals = pending::pending_rivals(model);
@@ -139,8 +168,8 @@ impl<'a, 'b> Plays<'a, 'b> {
         plays
     }
 
-    /// The same without a look at what is open, which pays only where there are many plays. Pods
-    /// that take no part are left out.
+    /// Builds the context without the order-independence check, which only pays off for many runs.
+    /// Ignores Pending pods outside the model.
     pub fn for_one_look(model: &'b Model<'a>) -> Self {
         Self {
             drained: model.nodes.iter().copied().collect(),
@@ -159,14 +188,13 @@ impl<'a, 'b> Plays<'a, 'b> {
         }
     }
 
-    /// The moment that a moment outside of a drain comes to rest in, as the scheduler would have
-    /// it.
+    /// Runs controllers and the scheduler on `state` to a fixpoint, without evicting anything.
     pub fn settled(&self, mut state: State<'a>, play: usize) -> State<'a> {
         Play::new(self, Strategy::Scored(0), &mut Chooser::drawn(seed(play))).settle(&mut state);
         state
     }
 
-    /// What the replacements of a controller prefer.
+    /// Returns the cached scoring inputs for a controller's replacements.
     pub(super) fn preferences(
         &self,
         controller: ControllerId,
@@ -181,7 +209,7 @@ impl<'a, 'b> Plays<'a, 'b> {
         })
     }
 
-    /// The nodes that take a replacement of a controller, or may.
+    /// Returns the filter decisions for the nodes that fit a controller's replacement, or might.
     pub(super) fn taking(
         &self,
         placement: &Placement<'a>,
@@ -195,7 +223,7 @@ impl<'a, 'b> Plays<'a, 'b> {
         prepared(self.model, &self.prepared, controller, incoming)
     }
 
-    /// The nodes that take a replacement of a controller before any other is placed.
+    /// Returns a controller's feasible nodes before any replacement is placed.
     pub(super) fn taking_at_first(
         &self,
         controller: ControllerId,
@@ -206,8 +234,8 @@ impl<'a, 'b> Plays<'a, 'b> {
         })
     }
 
-    /// The nodes that would take a replacement if they were not full; none where it may really find
-    /// no room.
+    /// Returns the nodes that would fit a replacement if they were not full. Returns none if the
+    /// replacement also lacks capacity in score-based runs.
     pub(super) fn but_for_room(
         &self,
         state: &State<'a>,
@@ -224,13 +252,13 @@ impl<'a, 'b> Plays<'a, 'b> {
         scheduling::full(&state.placement, self.prepared(replacement.controller, incoming), &open)
     }
 
-    /// One play from the start of the drain to its end.
+    /// Simulates the drain once, from start to end.
     fn once(&self, strategy: Strategy, chooser: &mut Chooser) -> State<'a> {
         let start = start(self.model, chooser);
         Play::new(self, strategy, chooser).drain(start)
     }
 
-    /// Plays as the scheduler would have it: all of them, or until they tell nothing new.
+    /// Returns the score-based runs: all of them if there are few, and a sample otherwise.
     fn usual(&self) -> Vec<State<'a>> {
         if self.model.effort.quick {
             return self.listed(Strategy::Scored(0), QUICK).unwrap_or_else(|| {
@@ -241,7 +269,7 @@ impl<'a, 'b> Plays<'a, 'b> {
         self.listed(Strategy::Scored(0), LISTED).unwrap_or_else(|| self.drawn())
     }
 
-    /// One play for each way that the drain can go; `None` where there are more than so many.
+    /// Runs every path through the tree of choices. Returns `None` if there are more than `most`.
     fn listed(&self, strategy: Strategy, most: usize) -> Option<Vec<State<'a>>> {
         let mut chooser = Chooser::listed();
         let mut final_states = vec![self.once(strategy, &mut chooser)];
@@ -257,8 +285,8 @@ impl<'a, 'b> Plays<'a, 'b> {
         Some(final_states)
     }
 
-    /// Plays by chance, until they tell nothing new; and some in which all chance is against one
-    /// controller.
+    /// Samples runs until they add no new facts, then adds unlucky runs for the order-dependent
+    /// controllers.
     fn drawn(&self) -> Vec<State<'a>> {
         let mut told = HashSet::default();
         let mut news = 0;
@@ -267,7 +295,7 @@ impl<'a, 'b> Plays<'a, 'b> {
         while final_states.len() < most
             && (final_states.len() < least || final_states.len() - news < STEADY)
         {
-            // What a node has besides, such as images, may make up for a few points.
+            // Scores that are not modelled, such as image locality, can make up a few points.
             let leeway = [0, 0, 4, 20][final_states.len() % 4];
             let end =
                 self.once(Strategy::Scored(leeway), &mut Chooser::drawn(seed(final_states.len())));
@@ -288,7 +316,7 @@ impl<'a, 'b> Plays<'a, 'b> {
         final_states
     }
 
-    /// Plays that look for what seldom happens by chance.
+    /// Returns runs that ignore the scheduler's scores to find rare outcomes.
     fn unusual(&self) -> Vec<State<'a>> {
         let anywhere = std::iter::repeat_n(Strategy::Anywhere, self.fewer(ANYWHERE));
         let against = self.at_stake().into_iter().take(self.fewer(AGAINST)).map(Strategy::Against);
@@ -302,13 +330,13 @@ impl<'a, 'b> Plays<'a, 'b> {
             .collect()
     }
 
-    /// How many of so many plays a drain of this size gets.
+    /// Scales a number of runs down for a large drain, to no fewer than two.
     fn fewer(&self, plays: usize) -> usize {
         (plays * SMALL / self.model.candidates.len().max(SMALL)).max(2)
     }
 
-    /// The controllers whose replacements others can harm, first those on which more than they
-    /// depends.
+    /// Returns the controllers that may get a worst-case run. Webhook backends come first, then
+    /// those with host ports or node obstacles, then those with a PDB.
     fn at_stake(&self) -> Vec<ControllerId> {
         let model = self.model;
         let mut controllers: Vec<ControllerId> =
@@ -336,7 +364,7 @@ pub(super) fn seed(play: usize) -> u64 {
     u64::try_from(play).unwrap_or(0) + 1
 }
 
-/// The moment before the drain, with what is not known of it decided.
+/// Builds the initial state of a run, and chooses the unknowns that stay fixed during it.
 fn start<'a>(model: &Model<'a>, chooser: &mut Chooser) -> State<'a> {
     let mut blockers = model.candidates.iter().flat_map(|candidate| &candidate.deletion_blockers);
     let unfamiliar = blockers.any(DeletionBlocker::is_uncertain);
@@ -353,7 +381,7 @@ fn start<'a>(model: &Model<'a>, chooser: &mut Chooser) -> State<'a> {
             && chooser.either();
     state.new_templates_fail =
         model.controllers.iter().any(|controller| controller.untried) && chooser.either();
-    // Who is made first matters where a quota has no room for all.
+    // Creation order matters if a quota cannot fit all replacements.
     let mut left: Vec<ControllerId> = model
         .controllers
         .ids()
@@ -367,7 +395,7 @@ fn start<'a>(model: &Model<'a>, chooser: &mut Chooser) -> State<'a> {
     state
 }
 
-/// How long the last backends of webhooks still answer.
+/// Chooses how long the last backends of webhooks keep serving while they terminate.
 fn termination_grace(model: &Model<'_>, chooser: &mut Chooser) -> TerminationGrace {
     if !model.last_backends_make_way() {
         return TerminationGrace::No;
@@ -377,7 +405,7 @@ fn termination_grace(model: &Model<'_>, chooser: &mut Chooser) -> TerminationGra
     ways[chooser.pick(if asked_twice { 3 } else { 2 })]
 }
 
-/// A replacement of a controller, read when it is first asked for.
+/// Returns a controller's preprocessed template, computing it on first use.
 fn prepared<'p, 'a>(
     model: &Model<'a>,
     all: &'p List<ControllerId, OnceCell<Prepared<'a>>>,
@@ -388,8 +416,8 @@ fn prepared<'p, 'a>(
     all[controller].get_or_init(|| read().among(all.iter().filter_map(OnceCell::get)))
 }
 
-/// The controllers whose replacements may fare one way or the other, by where those of all
-/// controllers and the pending rivals go.
+/// Returns the controllers whose result may depend on where the other replacements and the Pending
+/// rivals are placed.
 fn open<'a>(
     model: &Model<'a>,
     read: &List<ControllerId, OnceCell<Prepared<'a>>>,
@@ -403,12 +431,12 @@ fn open<'a>(
     open.map(|(controller, _)| *controller).collect()
 }
 
-/// All that may want a node.
+/// All pods that may compete for nodes during the drain.
 struct Demand<'r, 'a> {
-    /// What the controllers make.
+    /// The template of each controller that may create replacements.
     made: Vec<(ControllerId, Incoming<'a>)>,
     pending_rivals: &'r [PendingRival<'a>],
-    /// What all of them request.
+    /// The total resource requests of all replacements and rivals.
     load: Load<'a>,
 }
 
@@ -433,7 +461,8 @@ impl<'r, 'a> Demand<'r, 'a> {
         Self { made, pending_rivals, load }
     }
 
-    /// Whether the replacements of a controller fare the same wherever all others go.
+    /// Returns whether a controller's replacements have the same result wherever other pods go. The
+    /// check is conservative: `false` only means that this could not be proved.
     fn is_decided(
         &self,
         model: &Model<'a>,
@@ -463,7 +492,7 @@ impl<'r, 'a> Demand<'r, 'a> {
             prepared(model, read, controller, template),
         );
         let nodes = State::taking(model, &decisions);
-        // A drained node takes some back once pods of their kind are gone.
+        // A drained node may become feasible once the controller's own pods have left it.
         let mut sooner_or_later = nodes.clone();
         for (decision, more) in &decisions {
             if matches!(decision, Decision::Refused(refusal) if refusal.resolvable) {
@@ -478,7 +507,7 @@ impl<'r, 'a> Demand<'r, 'a> {
     }
 }
 
-/// Who is where once the pods of a controller on the drained nodes have ended.
+/// Returns the placement after the controller's candidates have terminated.
 fn without<'a>(model: &Model<'a>, controller: &Controller<'a>) -> Placement<'a> {
     let mut placement = model.placement.clone();
     for candidate in controller.members.iter().map(|member| &model.candidates[*member]) {
@@ -491,8 +520,8 @@ fn without<'a>(model: &Model<'a>, controller: &Controller<'a>) -> Placement<'a> 
     placement
 }
 
-/// Whether the replacements of a controller fare the same wherever all that are made go, where
-/// `nodes` take the first of them.
+/// Returns whether capacity and self-repulsion give a controller's replacements the same result
+/// under every placement of the total load `all`. `nodes` are feasible for the first replacement.
 fn fares_the_same(
     model: &Model<'_>,
     controller: &Controller<'_>,
@@ -505,7 +534,7 @@ fn fares_the_same(
     if !scheduling::minds_others(template.spec) {
         return placement.keeps_room_for(&controller.load, one, 0, all);
     }
-    // A single one minds those alone that stay where they are.
+    // A single replacement is constrained only by pods that do not move.
     let more = controller.members.len().saturating_sub(1);
     if more == 0 {
         let for_good = nodes.is_empty()
@@ -516,7 +545,7 @@ fn fares_the_same(
     if placement.have_room_for(nodes, all) {
         return true;
     }
-    // Each closes at most its own domain to the next.
+    // Each replacement closes at most its own topology domain to the next.
     let drained: NodeSet = model.nodes.iter().copied().collect();
     let domains = placement.domains(key);
     let open: Vec<&NodeSet> =
@@ -527,18 +556,18 @@ fn fares_the_same(
     }
 }
 
-/// Whether the presence of one pod on a node can matter to the other by spread, affinity or ports.
+/// Returns whether either pod constrains the other through topology spread, affinity or host ports.
 pub(super) fn related(one: &Incoming<'_>, other: &Incoming<'_>) -> bool {
     mind_each_other(one, other) || ports_collide(one, other)
 }
 
-/// The same for pods that bind no ports.
+/// Returns whether either pod constrains the other through topology spread or affinity.
 fn mind_each_other(one: &Incoming<'_>, other: &Incoming<'_>) -> bool {
     spread_by(one, other) || spread_by(other, one) || tied(one, other) || tied(other, one)
 }
 
-/// The topology key by which alike pods keep each other apart, where it is only one: how many of
-/// them find a place then does not depend on the order or the choice.
+/// Returns the topology key by which identical pods repel each other, if there is exactly one. The
+/// number of pods that can be placed then depends on neither order nor node choice.
 fn keeps_apart_by<'a>(pod: &Incoming<'a>) -> Option<&'a str> {
     let affinity = &pod.spec.affinity;
     if !affinity.pod_affinity.required_during_scheduling_ignored_during_execution.is_empty() {
@@ -554,7 +583,7 @@ fn keeps_apart_by<'a>(pod: &Incoming<'a>) -> Option<&'a str> {
     keys.pop_first().filter(|_| keys.is_empty())
 }
 
-/// Whether a hard spread constraint of `other` counts `one`.
+/// Returns whether a hard spread constraint of `other` counts `one`.
 pub(super) fn spread_by(one: &Incoming<'_>, other: &Incoming<'_>) -> bool {
     let counts = |selector: &crate::cluster::objects::LabelSelector| {
         selectors::matches(selector, one.labels)
@@ -566,7 +595,7 @@ pub(super) fn spread_by(one: &Incoming<'_>, other: &Incoming<'_>) -> bool {
         })
 }
 
-/// Whether a required affinity or anti-affinity term of `other` can mean `one`.
+/// Returns whether a required affinity or anti-affinity term of `other` may select `one`.
 fn tied(one: &Incoming<'_>, other: &Incoming<'_>) -> bool {
     let affinity = &other.spec.affinity;
     let near = &affinity.pod_affinity.required_during_scheduling_ignored_during_execution;

@@ -1,4 +1,4 @@
-//! Whom a pod that finds no node puts out, by the rules of [`crate::kubernetes::preemption`].
+//! Simulates preemption for a pod that fits no node, using [`crate::kubernetes::preemption`].
 
 use std::collections::BTreeSet;
 
@@ -13,10 +13,10 @@ use super::model::Candidate;
 use super::play::Play;
 use super::state::{State, Victim};
 
-/// With more nodes than this, preemption is not tried node by node.
+/// Maximum number of nodes on which preemption is evaluated individually.
 const MAX_TRIALS: usize = 64;
 
-/// A way to make room for a pod of which all victims take part.
+/// A preemption whose victims are all in the model, so that it can be simulated.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Playable {
     node: NodeId,
@@ -24,7 +24,7 @@ struct Playable {
 }
 
 impl<'a> Play<'_, 'a, '_> {
-    /// Lets others make room for a pod that finds no node; whether some do.
+    /// Preempts lower-priority pods for a pod that fits no node. Returns whether that succeeded.
     pub(super) fn preempt(
         &mut self,
         state: &mut State<'a>,
@@ -85,7 +85,8 @@ impl<'a> Play<'_, 'a, '_> {
         true
     }
 
-    /// The ways that can be played, and whether there are others; or why none is.
+    /// Returns the preemptions that can be simulated, and whether there are others that cannot.
+    /// Fails with a reason if one needs a victim on a drained node.
     fn playable(
         &self,
         state: &State<'a>,
@@ -115,8 +116,8 @@ impl<'a> Play<'_, 'a, '_> {
         Ok((playable, unplayed))
     }
 
-    /// Notes that it is not played whom a pod puts out: in the best case it gets a node, in the
-    /// worst none.
+    /// Records a gap for a preemption that is not simulated. The pod gets a node under the
+    /// best-case assumption, and none under the worst-case one.
     fn undecided(
         &self,
         state: &mut State<'a>,
@@ -139,14 +140,14 @@ impl<'a> Play<'_, 'a, '_> {
         helps
     }
 
-    /// Notes pods that have to take part for this way to be played.
+    /// Records the victims that must be added to the model to simulate this preemption.
     fn note_victims(&self, state: &State<'a>, way: &Way<'a>) {
         let unknown = way.victims.iter().filter(|victim| self.victim(state, victim).is_none());
         let names = unknown.map(|victim| (victim.namespace.to_owned(), victim.name.to_owned()));
         self.plays.victims.borrow_mut().extend(names);
     }
 
-    /// Whether the API server refuses the removal of a victim.
+    /// Returns whether the API server rejects the removal of a victim.
     fn is_kept(&self, state: &State<'a>, victim: &Victim) -> bool {
         match victim {
             Victim::Candidate(victim) => {
@@ -156,7 +157,7 @@ impl<'a> Play<'_, 'a, '_> {
         }
     }
 
-    /// The ways to make room for a pod of which the scheduler takes one.
+    /// Returns the best preemption options, of which the scheduler picks one.
     fn ways(
         &self,
         state: &State<'a>,
@@ -191,14 +192,14 @@ impl<'a> Play<'_, 'a, '_> {
                 preemption::best(ways.collect())
             })
             .collect();
-        // Budgets decide who is put out, not whether that helps.
+        // PDBs affect which victims are chosen, but not whether preemption succeeds.
         if !ways.is_empty() {
             self.note_unread_budgets(state, priority, preemption_candidates);
         }
         ways
     }
 
-    /// Notes budgets that were not read of pods that may be put out.
+    /// Records gaps for the unread PDBs of possible victims.
     fn note_unread_budgets(
         &self,
         state: &State<'a>,
@@ -222,7 +223,7 @@ impl<'a> Play<'_, 'a, '_> {
         }
     }
 
-    /// Who of those that take part a victim is.
+    /// Looks up a victim among the candidates and the placed replacements.
     fn victim(&self, state: &State<'a>, victim: &Occupant<'a>) -> Option<Victim> {
         let name = (victim.namespace, victim.name);
         let is = |candidate: &Candidate<'a>| candidate.victim && candidate.pod.key() == name;

@@ -1,4 +1,4 @@
-//! The cluster after a drain and an uncordon, for the next drain.
+//! Derives the cluster after a drain and an uncordon, as input for the next drain.
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
@@ -20,22 +20,22 @@ use super::state::{PodFate, Progress, State};
 use super::trace::{FinalState, Trace};
 use super::uncordoned::settled_after_uncordon;
 
-/// What a drain and an uncordon change in the cluster.
+/// The changes that a drain and an uncordon make to the snapshot.
 #[derive(Debug)]
 pub struct Changes {
-    /// Nodes that are schedulable again.
+    /// The nodes that are schedulable again.
     nodes: Vec<Node>,
-    /// Indexes of pods that are gone.
+    /// The indexes of deleted pods.
     gone: Vec<PodId>,
-    /// Replacements, and pods that found a node, each with the index of the one whose place it
-    /// takes.
+    /// Replacements and newly scheduled pods, each with the index of the pod that it supersedes.
     pods: Vec<(PodId, Pod)>,
-    /// Jobs that have counted evicted pods as failed.
+    /// Jobs whose failure count includes evicted pods.
     jobs: Vec<Job>,
 }
 
 impl Changes {
-    /// The cluster after the drain, kept among the others of a plan.
+    /// Applies the changes. The new snapshot is allocated in `clusters`, with the others of the
+    /// plan.
     pub fn make<'a>(self, mut before: Before<'a>, clusters: &'a Arena<Snapshot>) -> Before<'a> {
         let mut snapshot = before.snapshot().clone();
         let pods = snapshot.objects.pods.exchange(self.gone, self.pods);
@@ -61,8 +61,8 @@ impl Changes {
     }
 }
 
-/// The ways to some of the clusters that there may be once the drain has finished, the nodes are
-/// uncordoned and what was Pending has been placed: at most so many, each to another one.
+/// Returns up to `most` distinct sets of changes. Each leads to a possible cluster after the drain
+/// has finished, the nodes are uncordoned and Pending pods are scheduled.
 pub fn successors(trace: &Trace<'_>, most: usize) -> Vec<Changes> {
     let mut found: Vec<Changes> = Vec::new();
     if most == 0 {
@@ -72,7 +72,7 @@ pub fn successors(trace: &Trace<'_>, most: usize) -> Vec<Changes> {
     let plays = OnceCell::new();
     let finishes =
         |end: &&FinalState<'_>| end.ended.iter().all(|outcome| *outcome == DrainOutcome::Finishes);
-    // One as the scheduler would have it, one that is unusual, and so on.
+    // Alternate between score-based and unusual runs, so that both are represented.
     let (unusual, usual): (Vec<_>, Vec<_>) =
         trace.final_states.iter().filter(finishes).partition(|end| end.unusual);
     let longest = usual.len().max(unusual.len());
@@ -93,13 +93,13 @@ pub fn successors(trace: &Trace<'_>, most: usize) -> Vec<Changes> {
     found
 }
 
-/// What a cluster at rest differs in from the one before.
+/// Returns the changes from a trace that only let the cluster settle.
 pub fn at_rest(trace: &Trace<'_>) -> Changes {
     changes(trace, &trace.final_states[0])
 }
 
-/// Which replacement is where, and whose removal was asked for: what makes one such cluster differ
-/// from another.
+/// Returns the key that distinguishes successors: the node of each replacement, and the candidates
+/// whose removal was requested.
 fn places(trace: &Trace<'_>, state: &State<'_>) -> (Vec<(String, Option<NodeId>)>, Vec<bool>) {
     let mut places: Vec<(String, Option<NodeId>)> = state
         .replacements
@@ -150,8 +150,7 @@ fn changes(trace: &Trace<'_>, state: &State<'_>) -> Changes {
             (None, Some(candidate)) => {
                 let Candidate { pod: old, index, .. } = trace.model.candidates[candidate];
                 pod.metadata.namespace = old.metadata.namespace.clone();
-                // By the name of a StatefulSet's pod it is known which ordinal it is, and which
-                // claims are its own.
+                // A StatefulSet pod keeps its name, which determines its ordinal and its claims.
                 let named_again =
                     old.metadata.controller().is_some_and(|owner| owner.kind == "StatefulSet");
                 if named_again {
@@ -182,7 +181,7 @@ fn changes(trace: &Trace<'_>, state: &State<'_>) -> Changes {
     changes
 }
 
-/// The pod's Job, if that counts its loss as a failure.
+/// Returns the pod's Job if it counts the loss of the pod as a failure.
 fn counts_as_failed<'a>(trace: &Trace<'_>, candidate: &Candidate<'a>) -> Option<&'a Job> {
     let Owner::Job(job) = candidate.owner else { return None };
     let (likely, _) = job::judgements(job, !trace.model.flags.disable_eviction);
@@ -190,7 +189,8 @@ fn counts_as_failed<'a>(trace: &Trace<'_>, candidate: &Candidate<'a>) -> Option<
     (running && likely != Judgement::Ignored).then_some(job)
 }
 
-/// The Jobs of the pods that are gone, each with fewer retries left for the next drain.
+/// Returns the Jobs of the deleted pods with updated failure counts, which leaves them fewer
+/// retries in the next drain.
 fn with_failures<'c, 'a: 'c>(
     trace: &Trace<'_>,
     gone: impl Iterator<Item = &'c Candidate<'a>>,
@@ -204,10 +204,10 @@ fn with_failures<'c, 'a: 'c>(
     jobs.into_values().collect()
 }
 
-/// Holds the name of the pod whose place another one has taken.
+/// The annotation that holds the name of the original pod on a simulated replacement.
 const REPLACES: &str = "gpustack-ha/replaces";
 
-/// Names a pod by the one whose place it takes, as long as no cluster has given it a name.
+/// Gives a simulated replacement a placeholder name that is based on the original pod's.
 fn stand_for(pod: &mut Pod, old: &Pod, failed_in: Option<&Job>) {
     let first = first_name(old);
     pod.metadata.name = format!("{first} (its replacement)");
@@ -220,17 +220,18 @@ fn stand_for(pod: &mut Pod, old: &Pod, failed_in: Option<&Job>) {
     pod.metadata.annotations = Shared::new(annotations);
 }
 
-/// The name of the pod that was read, whose place this one has taken.
+/// Returns the original pod's name if this pod is a simulated replacement.
 pub fn stands_for(pod: &Pod) -> Option<&str> {
     pod.metadata.annotations.text(REPLACES)
 }
 
-/// The name by which the pod, or the one whose place it has taken, was read.
+/// Returns the pod's name in the original snapshot. For a simulated replacement, that is the name
+/// of the pod that it replaces.
 pub fn first_name(pod: &Pod) -> &str {
     stands_for(pod).unwrap_or(&pod.metadata.name)
 }
 
-/// The node after `kubectl uncordon`, whoever cordoned it.
+/// Returns the node as it is after `kubectl uncordon`, regardless of who cordoned it.
 fn uncordoned(node: &Node) -> Node {
     let mut node = node.clone();
     node.spec.unschedulable = false;

@@ -1,4 +1,4 @@
-//! What a file cannot tell: a time of capture, and lists of which only a part was read.
+//! Tests for inputs that case files cannot express, such as capture times and partially read lists.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -38,7 +38,7 @@ fn named(model: &Model<'_>, pod: &str) -> CandidateId {
     model.candidates.find(|candidate| candidate.pod.metadata.name == pod).expect("the pod")
 }
 
-/// What `read` finds in the model of a drain of `n1`.
+/// Builds the model for draining `n1` and passes it to `read`.
 fn model<T>(snapshot: &Snapshot, assume: Assume, read: impl FnOnce(&Model<'_>) -> T) -> T {
     let nodes = ["n1".to_owned()];
     let pod_templates = PodTemplates::new(snapshot, &nodes, &BTreeSet::new());
@@ -70,7 +70,7 @@ fn a_pod_is_overdue_after_its_deletion_timestamp() {
                 overdue,
                 "{now}"
             );
-            // Its quota may be charged with it no more, so nothing is given back.
+            // An overdue pod may no longer count against its quota, so it frees nothing.
             assert_eq!(model.quotas[0].candidates.is_empty(), overdue, "{now}");
         });
     }
@@ -187,7 +187,7 @@ fn ready(name: &str, node: &str, metadata: &str) -> String {
     pod(name, node, metadata).replace("phase: Running", READY)
 }
 
-/// A pod without a controller that asks for cpu, of a priority.
+/// Returns a pod without a controller, with the given priority and CPU request.
 fn bare(name: &str, node: &str, priority: i64, cpu: &str) -> String {
     format!(
         "{{apiVersion: v1, kind: Pod, metadata: {{name: {name}, namespace: app}}, spec: \
@@ -203,7 +203,7 @@ fn node(name: &str, cpu: usize) -> String {
     )
 }
 
-/// A replacement that runs on a node, and is Ready where the pods of its controller become that.
+/// Returns a replacement that runs on `node`. It is Ready if its controller's pods become Ready.
 fn landed(controller: ControllerId, replaces: Option<CandidateId>, node: usize) -> Replacement {
     let node = NodeId::from(node);
     Replacement {
@@ -371,7 +371,7 @@ fn a_neglected_budget_is_looked_at_once_a_pod_of_it_alone_is_gone() {
             budget("also", "minAvailable: 0, selector: {matchLabels: {also: this}}", observed),
         ];
         let mut read = snapshot(&objects.join("\n---\n"));
-        // From 1.38 on no budget is neglected.
+        // Kubernetes 1.38 and later update every PDB that selects a pod.
         read.server_version = Some(ServerVersion { git_version: "v1.37.2".to_owned() });
         model(&read, Assume::default(), |model| {
             let mut state = State::new(model, true, TerminationGrace::No);
@@ -600,7 +600,7 @@ fn preemption_is_tried_on_sixty_four_nodes() {
     }
 }
 
-/// A ReplicaSet of a namespace, and its Ready pods on `n1`.
+/// Returns a ReplicaSet and its Ready pods on `n1`.
 fn placed(namespace: &str, name: &str, pods: usize, labels: &str, spec: &str) -> Vec<String> {
     let mut objects = vec![format!(
         "{{apiVersion: apps/v1, kind: ReplicaSet, metadata: {{name: {name}, namespace: \

@@ -1,4 +1,4 @@
-//! What came of a drain in all outcomes, for checks to read.
+//! The results of all simulation runs of a drain, and the queries that checks make on them.
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
@@ -21,13 +21,13 @@ use super::plays::{self, Played, Plays};
 use super::state::{PodFate, Progress, Replacement, State, TerminationGrace};
 use super::uncordoned::{DRAWS, Uncordoned, settled_after_uncordon};
 
-/// The last moment of a play.
+/// The state at the end of one run.
 #[derive(Debug)]
 pub struct FinalState<'a> {
     state: State<'a>,
-    /// Those of each workload.
+    /// The replacements of each workload.
     by_workload: List<WorkloadId, Vec<ReplacementId>>,
-    /// What may follow the uncordon, where somebody asked.
+    /// The possible results of the uncordon, computed on first use.
     after_uncordon: OnceCell<Rc<[Uncordoned]>>,
 }
 
@@ -40,13 +40,13 @@ impl<'a> FinalState<'a> {
         Self { state, by_workload, after_uncordon: OnceCell::new() }
     }
 
-    /// Whether the drain of every node that was reached has finished.
+    /// Returns whether the drain finished on every node that it reached.
     pub fn finishes(&self) -> bool {
         let mut outcomes = self.ended.iter();
         outcomes.all(|outcome| matches!(outcome, DrainOutcome::Finishes | DrainOutcome::NotReached))
     }
 
-    /// The replacements of a workload.
+    /// Returns the replacements of a workload.
     pub fn replacements_of(
         &self,
         workload: WorkloadId,
@@ -63,32 +63,31 @@ impl<'a> Deref for FinalState<'a> {
     }
 }
 
-/// A drain played out.
+/// A simulated drain: its model and the results of all runs.
 #[derive(Debug)]
 pub struct Trace<'a> {
-    /// What took part.
     pub model: Model<'a>,
-    /// The last moment of every path; never empty.
+    /// The final state of every run. Never empty.
     pub final_states: Vec<FinalState<'a>>,
-    /// What was not read or could not be decided.
+    /// Facts that were not read or could not be decided.
     pub gaps: BTreeSet<Gap>,
-    /// Namespace and name of pods that may be preempted and do not take part yet.
+    /// The namespace and name of each pod that may be preempted but is not yet in the model.
     pub victims: BTreeSet<(String, String)>,
 }
 
-/// What holds in how many outcomes.
+/// How often a condition holds across the runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcomes {
-    /// In none.
+    /// In no run.
     Never,
-    /// In some.
+    /// In some runs.
     Sometimes,
-    /// In all.
+    /// In every run.
     Always,
 }
 
 impl Outcomes {
-    /// As a certainty; `None` where it never happens.
+    /// Converts to a certainty, or `None` if the condition never holds.
     pub fn certainty(self) -> Option<Certainty> {
         match self {
             Self::Never => None,
@@ -98,7 +97,7 @@ impl Outcomes {
     }
 }
 
-/// Plays the drain of the nodes, in this order, from the cluster before it.
+/// Simulates draining `nodes` in the given order.
 pub fn play<'a>(
     before: &Before<'a>,
     pod_templates: &'a PodTemplates,
@@ -113,7 +112,7 @@ pub fn play<'a>(
     Trace { model, final_states, gaps, victims }
 }
 
-/// Drains nothing, and lets the pods that wait find their nodes.
+/// Schedules the cluster's waiting pods without draining any node. `draw` selects the random seed.
 pub fn at_rest<'a>(before: &Before<'a>, pod_templates: &'a PodTemplates, draw: usize) -> Trace<'a> {
     let model = Model::new(before, pod_templates, &[], &DrainFlags::default(), Assume::default());
     let start = State::new(&model, true, TerminationGrace::No);
@@ -125,10 +124,11 @@ pub fn at_rest<'a>(before: &Before<'a>, pod_templates: &'a PodTemplates, draw: u
     Trace { model, final_states, gaps: BTreeSet::new(), victims }
 }
 
-/// More pods than this that may be preempted are not played.
+/// Maximum number of preemption victims that are added to the model.
 pub const MAX_VICTIMS: usize = 64;
 
-/// Namespace and name of the pods off the drained nodes that may be preempted, by what was read.
+/// Returns the namespace and name of each pod on other nodes that may be preempted. A victim's
+/// replacement may preempt in turn, so this repeats the simulation until no new victim appears.
 pub fn victims(
     snapshot: &Snapshot,
     nodes: &[String],
@@ -149,7 +149,7 @@ pub fn victims(
     }
 }
 
-/// Whether anybody who looks for a node has a higher priority than a pod that has one.
+/// Returns whether any pod to be scheduled has a higher priority than some bound pod.
 fn preempts(before: &Before<'_>, nodes: &[String], flags: &DrainFlags) -> bool {
     let pod_templates = PodTemplates::new(before.snapshot(), nodes, &BTreeSet::new());
     let model = Model::new(before, &pod_templates, nodes, flags, Assume::default());
@@ -160,7 +160,7 @@ fn preempts(before: &Before<'_>, nodes: &[String], flags: &DrainFlags) -> bool {
 }
 
 impl<'a> Trace<'a> {
-    /// In how many outcomes something holds at the end.
+    /// Returns how often a condition holds in the final states.
     pub fn outcomes(&self, holds: impl Fn(&FinalState<'a>) -> bool) -> Outcomes {
         let holding = self.final_states.iter().filter(|end| holds(end)).count();
         match holding {
@@ -170,7 +170,7 @@ impl<'a> Trace<'a> {
         }
     }
 
-    /// The worst outcome of a turn, and in how many outcomes it is the outcome.
+    /// Returns the worst outcome for the node at position `turn`, and how often it occurs.
     pub fn outcome(&self, turn: usize) -> (DrainOutcome, Outcomes) {
         let of =
             |end: &FinalState<'a>| end.ended.get(turn).copied().unwrap_or(DrainOutcome::NotReached);
@@ -178,7 +178,7 @@ impl<'a> Trace<'a> {
         (worst, self.outcomes(|end| of(end) == worst))
     }
 
-    /// The replacement of a candidate on a path.
+    /// Returns a candidate's replacement in one run.
     pub fn replacement<'b>(
         &self,
         end: &'b FinalState<'a>,
@@ -189,14 +189,15 @@ impl<'a> Trace<'a> {
         replacements.find(|replacement| replacement.replaces == Some(candidate))
     }
 
-    /// Whether a candidate is neither gone nor failed, though its removal was asked for.
+    /// Returns whether the drain requested a candidate's removal, but it neither completed nor
+    /// failed.
     pub fn stuck(&self, end: &State<'a>, candidate: CandidateId) -> bool {
         let entry = &self.model.candidates[candidate];
         let waits = match end.ended.get(entry.turn) {
             Some(DrainOutcome::Hangs) => {
                 matches!(end.fates[candidate], PodFate::Here | PodFate::Terminating(_))
             }
-            // What is passed over stays as well.
+            // A pod that kubectl stopped waiting for is still stuck.
             Some(_) => {
                 self.model.flags.skip_wait_for_delete_timeout > 0
                     && matches!(end.fates[candidate], PodFate::Terminating(_))
@@ -206,8 +207,8 @@ impl<'a> Trace<'a> {
         waits && self.model.removed(entry)
     }
 
-    /// Whether a candidate is left because `--timeout` ends the waiting before its eviction is
-    /// tried again.
+    /// Returns whether a candidate remains because `--timeout` expired before its eviction was
+    /// retried.
     pub fn timed_out(&self, end: &State<'a>, candidate: CandidateId) -> bool {
         let entry = &self.model.candidates[candidate];
         let failed =
@@ -218,17 +219,17 @@ impl<'a> Trace<'a> {
             && end.fates[candidate] == PodFate::Here
     }
 
-    /// Whether a replacement certainly runs and is Ready on a node that is not drained.
+    /// Returns whether a replacement is Ready on a node that is not drained.
     pub fn lands(&self, end: &State<'a>, replacement: &Replacement) -> bool {
         end.ready(&self.model, replacement) && !self.returns(replacement)
     }
 
-    /// Whether a replacement may sit on a node that is drained.
+    /// Returns whether a replacement is placed on a drained node.
     pub fn returns(&self, replacement: &Replacement) -> bool {
         matches!(replacement.progress, Progress::Placed { node, .. } if self.model.nodes.contains(&node))
     }
 
-    /// The first replacement of a workload that stays Pending, with the state in which it does.
+    /// Returns the first replacement of a workload that stays Pending, with its final state.
     pub fn first_pending(&self, workload: WorkloadId) -> Option<(&FinalState<'a>, ReplacementId)> {
         self.final_states.iter().find_map(|end| {
             let mut replacements = end.replacements_of(workload);
@@ -239,27 +240,27 @@ impl<'a> Trace<'a> {
         })
     }
 
-    /// The ways in which a state may come to rest once the drained nodes are uncordoned: first the
-    /// usual one.
+    /// Returns the states that a run may settle in after the drained nodes are uncordoned, starting
+    /// with the typical one.
     pub fn after_uncordon<'b>(&self, end: &'b FinalState<'a>) -> &'b [Uncordoned] {
         end.after_uncordon.get_or_init(|| self.play_uncordon(end))
     }
 
     fn play_uncordon(&self, end: &State<'a>) -> Rc<[Uncordoned]> {
-        // In a full cluster, many orders of the scheduler end in the same state.
+        // In a full cluster many scheduling orders end in the same state, so reuse their result.
         let mut same = self.final_states.iter().filter(|other| other.state == *end);
         let known = same.find_map(|other| other.after_uncordon.get().cloned());
-        // Several ends differ in what the scheduler chose already.
+        // If there are several runs, they already cover different scheduler choices.
         let draws = if self.final_states.len() == 1 { DRAWS } else { 1 };
         known.unwrap_or_else(|| Uncordoned::all(&self.model, end, draws).into())
     }
 
-    /// What follows once the drained nodes are uncordoned, at rest again.
+    /// Returns one settled state after the drained nodes are uncordoned.
     pub fn uncordoned(&self, end: &State<'a>) -> State<'a> {
         settled_after_uncordon(&Plays::for_one_look(&self.model), end, 0)
     }
 
-    /// Whether a gated replacement would find a node if its gate opened.
+    /// Returns whether a gated replacement would find a node if its gate were removed.
     pub fn placeable_once_admitted(&self, end: &State<'a>, index: ReplacementId) -> bool {
         let Some(occupant) = end.occupant(&self.model, index) else {
             return false;
@@ -289,7 +290,7 @@ mod tests {
     use crate::cluster::kinds::Kind;
     use crate::cluster::snapshot::Scope;
 
-    /// A large cluster of three zones with 50 replicas on its first node.
+    /// Builds a cluster with 5,000 nodes in three zones, and 50 replicas on the first node.
     fn large(spread: &[&str]) -> Snapshot {
         let mut snapshot = Snapshot::default();
         for kind in Kind::ALL {

@@ -1,4 +1,4 @@
-//! What follows a drain once its nodes are uncordoned.
+//! Simulates how the cluster recovers after the drained nodes are uncordoned.
 
 use crate::cluster::objects::Pod;
 use crate::kubernetes::{preemption, workloads};
@@ -9,33 +9,35 @@ use super::pending;
 use super::plays::Plays;
 use super::state::{Progress, Replacement, Retry, State};
 
-/// In so many placements of the pods that wait it is looked at what comes back.
+/// Number of random placements of the waiting pods that are sampled after an uncordon.
 pub(super) const DRAWS: usize = 3;
 
-/// What becomes of a replacement.
+/// The state of a replacement after the uncordon.
 #[derive(Clone, Copy, Debug)]
 pub struct AfterUncordon {
-    /// Whether it exists.
+    /// Whether the pod was created.
     pub created: bool,
-    /// Whether it has a node.
+    /// Whether the pod is bound to a node.
     pub placed: bool,
     pub ready: bool,
-    /// Whether it waits until somebody opens its gate, as once there is room.
+    /// Whether the pod still waits for a controller to remove its gate, for example once there is
+    /// capacity.
     pub gated: bool,
 }
 
-/// One way in which the cluster may come to rest.
+/// One state that the cluster may settle in after the uncordon.
 #[derive(Debug)]
 pub struct Uncordoned {
-    /// What becomes of each replacement.
+    /// The state of each replacement.
     pub replacements: List<ReplacementId, AfterUncordon>,
-    /// The names of pods that were Pending before the drain and get a place on the nodes first.
+    /// The names of the pods that were Pending before the drain and take the uncordoned nodes
+    /// first.
     pub first: Vec<String>,
 }
 
 impl Uncordoned {
-    /// Some ways in which the scheduler may place them, and one in which others that wait come first,
-    /// where there are such.
+    /// Samples `draws` placements. If unrelated Pending pods fit on the uncordoned nodes, adds one
+    /// more in which they are scheduled first.
     pub(super) fn all<'a>(model: &Model<'a>, end: &State<'a>, draws: usize) -> Vec<Self> {
         let plays = Plays::for_one_look(model);
         let draw = |draw| Self::of(model, &settled_after_uncordon(&plays, end, draw), &[]);
@@ -68,14 +70,14 @@ impl Uncordoned {
     }
 }
 
-/// Whether a Pending pod may take the place of a controller's replacement. A replacement with a
-/// higher priority is tried first, and a pod of the same workload is no loss.
+/// Returns whether a Pending pod may displace a controller's replacement. A replacement with a
+/// higher priority is scheduled first, and losing to a pod of the same workload does no harm.
 fn is_rival(model: &Model<'_>, controller: ControllerId, pod: &Pod) -> bool {
     preemption::priority(&pod.spec) >= model.controllers[controller].priority
         && workloads::key(model.snapshot, pod).as_ref() != Some(&model.workload_of(controller).key)
 }
 
-/// The state in which all is at rest again. Where new pods go is chosen anew for each `draw`.
+/// Uncordons the drained nodes and lets the cluster settle. `draw` selects the random seed.
 pub(super) fn settled_after_uncordon<'a>(
     plays: &Plays<'a, '_>,
     end: &State<'a>,
@@ -90,7 +92,7 @@ pub(super) fn settled_after_uncordon<'a>(
     if state.replacements.iter().all(placed) {
         return state;
     }
-    // The uncordon makes the scheduler try again.
+    // The uncordon requeues unschedulable pods.
     for replacement in state.replacements.iter_mut() {
         replacement.retry = Retry::AtOnce;
     }

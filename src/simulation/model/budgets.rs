@@ -1,4 +1,4 @@
-//! The disruption budgets over the pods that go.
+//! Collects the PodDisruptionBudgets that select the pods to be removed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +16,7 @@ use super::super::ids::{BudgetId, CandidateId, WorkloadId};
 use super::pod_templates::PodTemplates;
 use super::{Budget, Evicted, Gaps, List, Owners};
 
-/// The budgets over the pods that go.
+/// The model pass that collects PDBs.
 pub(super) struct Budgets<'p, 'a> {
     evicted: &'p Evicted<'a>,
     owners: &'p Owners<'p, 'a>,
@@ -55,7 +55,7 @@ impl<'p, 'a> Budgets<'p, 'a> {
                 Err(missing) => {
                     let what = format!("which PDBs namespace {namespace} has");
                     let gap = Gap::unread(what, &missing).of(Class::Budgets);
-                    // Plain deletes go past budgets, which is a finding of its own.
+                    // `--disable-eviction` bypasses PDBs, which is a finding of its own.
                     let decisive = self.evicted.flags.disable_eviction;
                     self.gaps.insert(if decisive { gap.decisive() } else { gap });
                     self.add_unread_budgets(pod_templates, namespace);
@@ -130,7 +130,7 @@ impl<'p, 'a> Budgets<'p, 'a> {
         self.budgets.add(entry);
     }
 
-    /// Notes the pods under a budget that take no part in the drain.
+    /// Records the selected pods that are not part of the simulation.
     fn note_others(&self, entry: &mut Budget<'a>, pods: &[&'a Pod]) {
         for pod in pods {
             let leaves = self.evicted.leaving(pod).is_some();
@@ -144,7 +144,7 @@ impl<'p, 'a> Budgets<'p, 'a> {
         }
     }
 
-    /// What is missing to compute the status of a budget again.
+    /// Returns the unread data that prevents recomputing the PDB's status, if any.
     fn uncomputable(&self, entry: &Budget<'a>) -> Option<NotRead> {
         let candidates =
             entry.candidates.iter().map(|candidate| self.evicted.candidates[*candidate].pod);
@@ -155,7 +155,7 @@ impl<'p, 'a> Budgets<'p, 'a> {
         disruption::status(self.evicted.snapshot, entry.budget, &pods).err()
     }
 
-    /// Stands in for the budgets of a namespace that were not read.
+    /// Adds one placeholder PDB per workload for a namespace whose PDBs were not read.
     fn add_unread_budgets(&mut self, pod_templates: &'a PodTemplates, namespace: &'a str) {
         if !self.evicted.assume.one_at_a_time() && !self.evicted.assume.worst(Class::Budgets) {
             return;
@@ -187,7 +187,7 @@ impl<'p, 'a> Budgets<'p, 'a> {
     }
 }
 
-/// A pod as a budget counts it.
+/// Converts a pod to the form that the PDB status calculation uses.
 pub(in crate::simulation) fn counted(pod: &Pod) -> Counted<'_> {
     Counted {
         namespace: &pod.metadata.namespace,

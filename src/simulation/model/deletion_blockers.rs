@@ -1,4 +1,5 @@
-//! What keeps an evicted pod Terminating, such as a finalizer or a silent kubelet, and who lets it go.
+//! Finds what keeps an evicted pod Terminating, such as a finalizer or an unreachable kubelet, and
+//! which component releases it.
 
 use crate::cluster::objects::{Pod, StringMap};
 use crate::cluster::snapshot::NODE_STATUS;
@@ -8,33 +9,33 @@ use crate::kubernetes::workloads::{Owner, job};
 
 use super::{Admission, Alive, ApiCall, Candidate, Evicted, Gaps, OUT_OF_SERVICE, Owners};
 
-/// What must happen before an accepted eviction ends in the pod being gone.
+/// A condition that must clear before an evicted pod disappears.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DeletionBlocker {
-    /// The Job controller removes its finalizer, by an update of the pod.
+    /// The Job tracking finalizer, which the Job controller removes with a pod update.
     JobTracking,
-    /// Kueue's leader removes its finalizer, by an update of the pod; the worker's leader may be
-    /// needed too.
+    /// Kueue's finalizer, which Kueue's leader removes with a pod update. The GPUStack worker's
+    /// leader may be needed too.
     Kueue {
-        /// Whether the worker's leader must delete the Workload first.
+        /// Whether the worker's leader must delete the Workload object first.
         worker: bool,
     },
-    /// The kubelet writes the status once its containers have ended, and deletes it for good then
-    /// (`pkg/kubelet/status/status_manager.go`, syncPod); webhooks are called for either, and a
-    /// policy may deny it. The eviction itself deletes past them.
+    /// The kubelet's final requests. Once the containers have stopped, it updates the pod's status
+    /// and deletes the pod (`pkg/kubelet/status/status_manager.go`, syncPod). Both requests call
+    /// webhooks, and a policy may deny them. The eviction's own delete bypasses these checks.
     Deletion,
-    /// Nobody removes it.
+    /// A finalizer that no controller will remove.
     Nobody(String),
-    /// Whoever put this finalizer there may remove it, or not.
+    /// An unknown finalizer, which its controller may or may not remove.
     Unfamiliar(String),
-    /// The node's kubelet does not answer.
+    /// An unreachable kubelet on the pod's node.
     Node,
-    /// It was Terminating before, for longer than its grace period.
+    /// An unknown cause: the pod was already Terminating for longer than its grace period.
     Overdue,
 }
 
 impl DeletionBlocker {
-    /// Whether it is unknown if it ever lets the pod go: the drain is then simulated both ways.
+    /// Returns whether it is unknown if the blocker ever clears. Both cases are then simulated.
     pub fn is_uncertain(&self) -> bool {
         match self {
             Self::Unfamiliar(_) | Self::Overdue => true,
@@ -47,7 +48,8 @@ impl DeletionBlocker {
     }
 }
 
-/// What keeps each candidate, and the processes that remove Kueue's finalizer.
+/// The model pass that collects each candidate's deletion blockers, and the pods of the components
+/// that remove Kueue's finalizer.
 #[derive(Default)]
 pub(super) struct Held {
     pub blockers: Vec<Vec<DeletionBlocker>>,
@@ -65,7 +67,7 @@ impl Held {
         let mut held = Self::default();
         let pods = evicted.candidates.iter().zip(&admission.removals);
         held.blockers = pods.map(|(pod, removal)| held.by(evicted, pod, &removal.end)).collect();
-        // To find these takes a look at every pod.
+        // Finding these components scans every pod, so only do it when they matter.
         if held.blockers.iter().flatten().any(|by| matches!(by, DeletionBlocker::Kueue { .. })) {
             held.kueue = alive(evicted, owners, &is_kueue);
             held.worker = alive(evicted, owners, &is_worker);
@@ -77,7 +79,7 @@ impl Held {
         held
     }
 
-    /// What keeps a pod once its eviction was accepted.
+    /// Returns what blocks a pod's deletion after its eviction is accepted.
     fn by(
         &mut self,
         evicted: &Evicted<'_>,
@@ -90,11 +92,11 @@ impl Held {
         let pod = candidate.pod;
         let node = evicted.placement.node(candidate.node).node();
         let mut deletion_blockers = Vec::new();
-        // With a grace period of 0 the API server removes the object by itself, whether it is
-        // deleted or evicted (`pkg/registry/core/pod/storage/eviction.go` hands on the options
-        // of its delete).
+        // With a grace period of 0 the API server removes the object without the kubelet, for both
+        // deletes and evictions (`pkg/registry/core/pod/storage/eviction.go` passes on the delete
+        // options).
         let at_once = evicted.flags.grace_period == 0 && !candidate.victim;
-        // Of a node declared out of service the pod garbage collector removes terminating pods.
+        // The pod garbage collector removes terminating pods from an out-of-service node.
         let lost = node.spec.taints.iter().any(|taint| taint.key == OUT_OF_SERVICE);
         if !node.answers() && !lost && !at_once && !pod.finished() {
             if node.status.conditions.is_empty() {
@@ -114,7 +116,7 @@ impl Held {
         let finalizers = pod.metadata.finalizers.iter();
         deletion_blockers
             .extend(finalizers.map(|finalizer| blocker(finalizer, &candidate.owner, release)));
-        // Last, as whatever else holds it says more.
+        // Added last, because any other blocker is a more specific explanation.
         if evicted.is_overdue(pod) && pod.metadata.finalizers.is_empty() && node.ready() {
             deletion_blockers.push(DeletionBlocker::Overdue);
         }
@@ -123,7 +125,7 @@ impl Held {
     }
 }
 
-/// Who removes a finalizer from a pod of an owner.
+/// Classifies a pod's finalizer by the controller that removes it.
 fn blocker(finalizer: &str, owner: &Owner<'_>, release: Option<Release>) -> DeletionBlocker {
     match finalizer {
         job::TRACKING_FINALIZER if matches!(owner, Owner::Gone(_)) => {
@@ -146,6 +148,7 @@ fn blocker(finalizer: &str, owner: &Owner<'_>, release: Option<Release>) -> Dele
     }
 }
 
+/// Collects the running pods, and the controllers, of the component whose labels match `is`.
 fn alive(evicted: &Evicted<'_>, owners: &Owners<'_, '_>, is: &dyn Fn(&StringMap) -> bool) -> Alive {
     let mut alive = Alive {
         controllers: owners.controllers.ids_where(|controller| {
@@ -154,8 +157,8 @@ fn alive(evicted: &Evicted<'_>, owners: &Owners<'_, '_>, is: &dyn Fn(&StringMap)
         unsure: evicted.snapshot.pods.all().is_err(),
         ..Alive::default()
     };
-    // Its controllers start once it is Ready, and one of which none ever was does not become
-    // so.
+    // A component starts its controllers only once it is Ready. If none of its pods is Ready now,
+    // assume that none will be.
     let running: Vec<&Pod> = evicted
         .snapshot
         .pods

@@ -1,4 +1,4 @@
-//! The pods on the drained nodes, and those that replacements may preempt.
+//! Collects the candidates: pods on the drained nodes, and pods that replacements may preempt.
 
 use jiff::Timestamp;
 
@@ -16,44 +16,44 @@ use super::super::before::Before;
 use super::super::ids::{BudgetId, CandidateId, ControllerId, List, WorkloadId};
 use super::{DeletionBlocker, Gaps, PodTemplates, Removal};
 
-/// A pod on a drained node, or one elsewhere that replacements may preempt.
+/// A pod on a drained node, or a pod on another node that a replacement may preempt.
 #[derive(Clone, Debug)]
 pub struct Candidate<'a> {
     pub pod: &'a Pod,
     pub index: PodId,
-    /// Which turn its node has; none at all where it may only be preempted.
+    /// The position of the pod's node in the drain order, or `usize::MAX` for a preemption victim.
     pub turn: usize,
-    /// Its node, as an index of the placement.
+    /// The pod's node, as an index into the placement.
     pub node: NodeId,
-    /// Whether its node is not drained, so that it goes only if it is preempted.
+    /// Whether the pod is on a node that is not drained, so that only preemption removes it.
     pub victim: bool,
-    /// What kubectl's filters say.
+    /// The result of kubectl's drain filters.
     pub filtered: Filtered,
-    /// Its controller.
+    /// The owner that the pod's controller reference resolves to.
     pub owner: Owner<'a>,
-    /// What recreates it.
+    /// The controller that recreates the pod.
     pub controller: Option<ControllerId>,
     pub workload: Option<WorkloadId>,
-    /// The budgets over it.
+    /// The PDBs that select the pod.
     pub budgets: Vec<BudgetId>,
-    /// What keeps it after its eviction was accepted.
+    /// Conditions that keep the pod Terminating after its eviction is accepted.
     pub deletion_blockers: Vec<DeletionBlocker>,
-    /// The requests by which it goes.
+    /// The API requests that remove the pod.
     pub removal: Removal<'a>,
 }
 
-/// A drain and its pods: the first pass, which all others read.
+/// The drain's parameters and candidates. This is the first model pass, and all others read it.
 #[derive(Debug)]
 pub struct Evicted<'a> {
     /// The cluster before the drain.
     pub before: Before<'a>,
     pub snapshot: &'a Snapshot,
     pub flags: DrainFlags,
-    /// The drained nodes, in the order of their turns.
+    /// The drained nodes, in drain order.
     pub nodes: Vec<NodeId>,
-    /// Placement before the drain, with the cordons.
+    /// The placement before the drain, with the drained nodes cordoned.
     pub placement: Placement<'a>,
-    /// How what is not known is taken to be.
+    /// The assumptions made about unknown facts.
     pub assume: Assume,
     pub candidates: List<CandidateId, Candidate<'a>>,
 }
@@ -94,76 +94,78 @@ impl<'a> Evicted<'a> {
         (Self { before, snapshot, flags, nodes, placement, assume, candidates }, gaps)
     }
 
-    /// The candidate that a pod is, if it may go.
+    /// Returns the pod's candidate id if the pod may be evicted or preempted.
     pub(super) fn leaving(&self, pod: &Pod) -> Option<CandidateId> {
         self.candidate_of(pod).filter(|candidate| self.leaves(&self.candidates[*candidate]))
     }
 
-    /// Whether the drain removes anything.
+    /// Returns whether the drain removes at least one pod.
     pub fn removes_anything(&self) -> bool {
         self.candidates.iter().any(|candidate| self.removed(candidate))
     }
 
-    /// Whether a pod goes whatever its budgets say: the API server asks none, or the pod ends with its
-    /// machine.
+    /// Returns whether the pod is removed regardless of its PDBs, because the API server does not
+    /// check them or because the pod ends when its machine is shut down.
     pub fn ignores_budgets(&self, candidate: &Candidate<'_>) -> bool {
         let ends_with_machine = self.flags.unlike_kubectl == Some(Exception::DoNotDisrupt)
             && drain::outlasts_disruption(candidate.pod);
         ends_with_machine || eviction::ignores_budgets(candidate.pod)
     }
 
-    /// Whether the drain asks for the removal of the pod, unless its node is refused.
+    /// Returns whether the drain requests the pod's removal, provided that kubectl does not refuse
+    /// its node.
     pub fn removed(&self, candidate: &Candidate<'_>) -> bool {
         candidate.filtered == Filtered::Remove && !candidate.victim
     }
 
-    /// Whether the pod may go: by the drain, or by preemption.
+    /// Returns whether the pod may be removed, by the drain or by preemption.
     pub fn leaves(&self, candidate: &Candidate<'_>) -> bool {
         candidate.filtered == Filtered::Remove
     }
 
-    /// Whether a drainer other than kubectl waits for the pod, and does not ask it to end.
+    /// Returns whether a drainer other than kubectl waits for the pod to end without evicting it.
     pub fn awaited(&self, candidate: &Candidate<'_>) -> bool {
         matches!(candidate.filtered, Filtered::Keep(Kept::Awaited(_)))
     }
 
-    /// Whether a pod should have ended by now.
+    /// Returns whether the pod's deletion timestamp has passed.
     pub(super) fn is_overdue(&self, pod: &Pod) -> bool {
-        // Files without a capture time were captured by now at the latest.
+        // If the files have no capture time, the current time is an upper bound for it.
         let now = || self.snapshot.observed_at.unwrap_or_else(Timestamp::now);
         pod.metadata.deletion_timestamp.get().is_some_and(|end| now() > end)
     }
 
-    /// The names of candidates.
+    /// Returns the pod names of `candidates`.
     pub fn names_of(&self, candidates: &[CandidateId]) -> Vec<String> {
         let pods = candidates.iter().map(|candidate| self.candidates[*candidate].pod);
         pods.map(|pod| pod.metadata.name.clone()).collect()
     }
 
-    /// The name of a candidate's node.
+    /// Returns the name of the candidate's node.
     pub fn node_of(&self, candidate: &Candidate<'_>) -> &'a str {
         self.placement.node(candidate.node).name()
     }
 
-    /// Whether kubectl's filters refuse the node of a turn.
+    /// Returns whether kubectl's filters refuse to drain the node at position `turn`.
     pub fn refused(&self, turn: usize) -> bool {
         self.candidates.iter().any(|candidate| {
             candidate.turn == turn && matches!(candidate.filtered, Filtered::Refuse(_))
         })
     }
 
-    /// The candidate that a pod is.
+    /// Returns the pod's candidate id, if it is a candidate.
     pub fn candidate_of(&self, pod: &Pod) -> Option<CandidateId> {
         self.candidates.find(|candidate| std::ptr::eq(candidate.pod, pod))
     }
 
-    /// The node of a turn.
+    /// Returns the name of the node at position `turn` in the drain order.
     pub fn node_name(&self, turn: usize) -> &'a str {
         self.placement.node(self.nodes[turn]).name()
     }
 }
 
-/// What kubectl's filters say of a pod. Where that is not known: what is assumed, and the gap.
+/// Applies kubectl's drain filters to a pod. If the result is unknown, returns the assumed result
+/// and a gap.
 fn filtered(
     snapshot: &Snapshot,
     pod: &Pod,
@@ -189,7 +191,7 @@ fn filtered(
     (assumed, Some(gap.of(Class::Replacements)))
 }
 
-/// A pod that may only be preempted.
+/// Builds the candidate for a pod that only preemption can remove.
 fn victim(snapshot: &Snapshot, index: PodId, node: NodeId) -> Candidate<'_> {
     let pod = snapshot.pods.at(index);
     Candidate {

@@ -1,4 +1,15 @@
-//! What takes part in a drain, gathered once from the snapshot.
+//! The static input of a simulation: every object that affects a drain, collected once.
+//!
+//! [`Model::new`] runs these passes in order. Each one may read the results of earlier ones.
+//!
+//! 1. `evicted`: the candidates, which are the pods that may be evicted or preempted.
+//! 2. `owners`: their controllers and workloads.
+//! 3. `serving`: webhooks, aggregated APIs and Services, with the pods behind them.
+//! 4. `budgets`: the PDBs that select candidates.
+//! 5. `refusals`: the API requests that the drain needs, and what may reject them.
+//! 6. `deletion_blockers`: what keeps an evicted pod Terminating.
+//!
+//! [`PodTemplates`] owns the derived pod specs that the model borrows.
 
 mod budgets;
 mod deletion_blockers;
@@ -46,191 +57,191 @@ use super::ids::{
     BackendId, BudgetId, CandidateId, ControllerId, List, WaitingId, WebhookId, WorkloadId,
 };
 
-/// Taint by which somebody declares that a node is down for good
-/// (`pkg/controller/podgc/gc_controller.go`).
+/// The taint that declares a node permanently down (`pkg/controller/podgc/gc_controller.go`).
 const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
 
-/// What creates replacements: one ReplicaSet, StatefulSet, Job or other controller.
+/// A ReplicaSet, StatefulSet, Job or other controller that creates replacements.
 #[derive(Clone, Debug)]
 pub struct Controller<'a> {
     pub owner: Owner<'a>,
-    /// The workload that it belongs to.
+    /// The workload that the controller belongs to.
     pub workload: WorkloadId,
-    /// Pods wanted at a time; `None` where each lost pod is made anew.
+    /// The desired number of pods, or `None` if every lost pod is recreated.
     pub wanted: Option<i64>,
-    /// Active pods now.
+    /// The number of active pods before the drain.
     pub active: i64,
-    /// When a replacement is created; `None` where nothing is.
+    /// When a replacement is created, or `None` if none is.
     pub when: Option<When>,
-    /// Why nothing is created, or that it is not known.
+    /// Why no replacement is created, or why that is unknown.
     pub why_none: Option<String>,
     /// Whether it is unknown if a replacement is created.
     pub unknown: bool,
-    /// What a replacement is made from.
+    /// The pod template of a replacement.
     pub template: Option<Incoming<'a>>,
-    /// What a replacement requests.
+    /// The resource requests of a replacement.
     pub load: Load<'a>,
-    /// Whether gates hold a replacement.
+    /// Whether scheduling gates hold back a replacement.
     pub gated: bool,
-    /// Priority of a replacement, as that of the pod that it replaces.
+    /// The priority of a replacement, which follows that of the replaced pod.
     pub priority: i64,
-    /// Whether a replacement may preempt pods of a lower priority, as the pod that it replaces.
+    /// Whether a replacement may preempt lower-priority pods, taken from the replaced pod.
     pub preempts: bool,
-    /// Whether a replacement becomes Ready once it runs: one of the template's pods is Ready now.
+    /// Whether a replacement becomes Ready once it runs, inferred from a pod of the same template
+    /// being Ready now.
     pub becomes_ready: bool,
-    /// Why a replacement does not become Ready, though others are.
+    /// Why a replacement will not become Ready even though existing pods are.
     pub never_ready: Option<NeverReady>,
-    /// Whether its next pod is made by a template that no pod has run.
+    /// Whether the next pod uses a template that no pod has run yet.
     pub untried: bool,
     /// Host ports that a replacement binds.
     pub ports: Vec<BoundPort>,
-    /// Nodes on which a replacement does not run, or may not.
+    /// Nodes on which a replacement fails to run, or might.
     pub obstacles: Vec<Obstacle>,
-    /// Claims of a replacement whose volumes are attached to one node at a time; and whether that
+    /// The replacement's claims whose volumes attach to one node at a time, each with whether that
     /// is certain.
     pub single_node: Vec<(&'a str, bool)>,
-    /// The requests by which a replacement comes to serve.
+    /// The API requests needed before a replacement serves traffic.
     pub start: Start,
-    /// The node that replacements are bound to without the scheduler.
+    /// The node that replacements are bound to directly, bypassing the scheduler.
     pub pinned: Option<&'a str>,
 
-    /// A StatefulSet that makes its pods in order.
+    /// Whether this is a StatefulSet that creates its pods in ordinal order.
     pub ordered: bool,
-    /// The candidates that belong to it.
+    /// The candidates that the controller owns.
     pub members: Vec<CandidateId>,
 }
 
 impl Controller<'_> {
-    /// Notes why it is unknown whether a replacement is created.
+    /// Marks it as unknown whether a replacement is created, with the reason.
     fn leave_open(&mut self, why: String) {
         (self.unknown, self.why_none) = (true, Some(why));
     }
 
-    /// Whether its template names a node, which bypasses the scheduler.
+    /// Returns whether the template sets `nodeName`, which bypasses the scheduler.
     pub fn names_node(&self) -> bool {
         self.template.is_some_and(|template| template.spec.node_name.is_some())
     }
 
-    /// Whether it is a custom resource of an operator whose rules are not known.
+    /// Returns whether the owner is a custom resource whose operator's behavior is unknown.
     pub fn is_unfamiliar(&self) -> bool {
         self.unknown && matches!(self.owner, Owner::Custom(_))
     }
 
-    /// What speaks against a replacement on a node.
+    /// Returns the first obstacle to running a replacement on `node`.
     pub fn obstacle(&self, node: NodeId) -> Option<&Obstacle> {
         self.obstacles.iter().find(|obstacle| obstacle.nodes.contains(node))
     }
 }
 
-/// A workload as people know it, with the pods of all its controllers.
+/// A user-facing workload, such as a Deployment, with the pods of all its controllers.
 #[derive(Clone, Debug)]
 pub struct Workload<'a> {
-    /// Its name.
+    /// The workload's kind, namespace and name.
     pub key: WorkloadKey,
-    /// Pods wanted, where known.
+    /// The desired number of pods, if known.
     pub wanted: Option<i64>,
-    /// Its active pods that stay.
+    /// The active pods that the drain does not remove.
     pub staying: Vec<&'a Pod>,
-    /// How many of these are Ready.
+    /// The number of Ready pods in `staying`.
     pub ready_staying: i64,
-    /// Ready pods before the drain.
+    /// The number of Ready pods before the drain.
     pub ready_before: i64,
-    /// Pods of it before the drain, Ready or not.
+    /// The number of pods before the drain, Ready or not.
     pub pods_before: i64,
-    /// Whether its members could be counted.
+    /// Whether all of the workload's pods were read, so that the counts are complete.
     pub counted: bool,
-    /// The candidates that belong to it.
+    /// The candidates that belong to the workload.
     pub members: Vec<CandidateId>,
 }
 
-/// A budget that selects a pod to be evicted.
+/// A PDB that selects at least one pod to be evicted.
 #[derive(Clone, Debug)]
 pub struct Budget<'a> {
     pub budget: &'a PodDisruptionBudget,
-    /// Whether it only stands in for one that was not read.
+    /// Whether this is a placeholder for a PDB that was not read.
     pub unread: bool,
-    /// Pods of it that are not candidates.
+    /// The selected pods that are not candidates.
     pub others: Vec<Counted<'a>>,
-    /// Names of those whose containers are about to start: they may soon be Ready, or never.
+    /// The names of the pods in `others` whose containers are starting. They may become Ready soon,
+    /// or never.
     pub starting: Vec<&'a str>,
-    /// Candidates under it.
+    /// The selected candidates.
     pub candidates: Vec<CandidateId>,
-    /// The controllers whose replacements are under it.
+    /// The controllers whose replacements the PDB selects.
     pub controllers: Vec<ControllerId>,
-    /// What the status said when it was read.
+    /// The PDB's status in the snapshot.
     pub first: Allowance,
-    /// Whether its operator makes room once an eviction is refused, or may do so.
+    /// Whether the PDB's operator unblocks the pod after a rejected eviction, or might.
     pub operator_unblocks: bool,
-    /// Why the status cannot be computed again here.
+    /// The unread data that prevents recomputing the status.
     pub fixed: Option<NotRead>,
-    /// Whether the status may lag for good: up to 1.37 a change of a pod that more than one budget
-    /// selects brings only one of them up to date, whichever
+    /// Whether the status may stay stale indefinitely. Up to Kubernetes 1.37, a change to a pod
+    /// that several PDBs select updates only an arbitrary one of them
     /// (`pkg/controller/disruption/disruption.go`, `getPdbForPod`).
     pub neglected: bool,
 }
 
-/// Something that answers, backed by pods.
+/// A Service port or webhook URL, with the pods that serve it.
 #[derive(Clone, Debug, Default)]
 pub struct Backend<'a> {
-    /// Namespace of the Service; empty for an address.
+    /// The Service's namespace, or empty for a URL.
     pub namespace: String,
-    /// Name of the Service, or the address.
+    /// The Service's name, or the URL.
     pub name: String,
-    /// Port asked for.
+    /// The requested Service port.
     pub port: Option<i64>,
-    /// Node of each endpoint that no candidate is.
+    /// The node name of each endpoint that is not a candidate.
     pub others: Vec<&'a str>,
-    /// Candidates that answer now.
+    /// The candidates that are endpoints before the drain.
     pub candidates: Vec<CandidateId>,
-    /// The controllers whose replacements answer.
+    /// The controllers whose replacements become endpoints.
     pub controllers: Vec<ControllerId>,
-    /// Why it never works, whoever is ready.
+    /// Why the backend cannot work even with Ready pods.
     pub broken: Option<String>,
     pub unknown: Option<NotRead>,
 }
 
 impl Backend<'_> {
-    /// Whether it has endpoints, and all of them take part in the drain.
+    /// Returns whether the backend has endpoints and all of them are candidates.
     pub fn is_drained(&self) -> bool {
         self.others.is_empty() && !self.candidates.is_empty()
     }
 
-    /// Endpoints before the drain.
+    /// Returns the number of endpoints before the drain.
     pub fn before(&self) -> i64 {
         count(self.others.len() + self.candidates.len())
     }
 
-    /// Whether nothing answered before the drain either.
+    /// Returns whether the backend was already unavailable before the drain.
     pub fn down_before(&self) -> bool {
         self.unknown.is_none() && (self.broken.is_some() || self.before() == 0)
     }
 }
 
-/// A webhook, and what answers it.
+/// An admission webhook and its backend.
 #[derive(Clone, Debug)]
 pub struct Hook<'a> {
-    /// The webhook.
+    /// The webhook's configuration.
     pub configured: Configured<'a>,
-    /// What answers it; `None` for one reached by an address that no pod is known to answer
-    /// at.
+    /// The backend, or `None` if the webhook uses a URL that no known pod serves.
     pub backend: Option<BackendId>,
-    /// Its address, where it has one.
+    /// The webhook's URL, if it is configured with one.
     pub url: Option<String>,
 }
 
-/// Processes of one component, wherever they run.
+/// The running pods of one component, across all nodes.
 #[derive(Clone, Debug, Default)]
 pub struct Alive {
-    /// Running pods that no candidate is.
+    /// The number of running pods that are not candidates.
     pub others: usize,
     pub candidates: Vec<CandidateId>,
-    /// The controllers whose replacements are some.
+    /// The controllers whose replacements belong to the component.
     pub controllers: Vec<ControllerId>,
-    /// Whether there may be more, as not all pods were read.
+    /// Whether there may be more pods, because not all pods were read.
     pub unsure: bool,
 }
 
-/// A pod of a controller in play that was waiting for a node before the drain.
+/// A pod of a simulated controller that was already waiting for a node before the drain.
 #[derive(Clone, Debug)]
 pub struct Waiting<'a> {
     pub pod: &'a Pod,
@@ -238,52 +249,52 @@ pub struct Waiting<'a> {
     pub controller: ControllerId,
 }
 
-/// A quota over replacements.
+/// A ResourceQuota that applies to replacements.
 #[derive(Clone, Debug)]
 pub struct Rationed<'a> {
     pub quota: Quota<'a>,
-    /// The controllers whose replacements are charged.
+    /// The controllers whose replacements count against the quota.
     pub controllers: Vec<ControllerId>,
-    /// Candidates that are charged, and what is given back once they are gone.
+    /// The candidates that count against the quota, each with the usage that its deletion frees.
     pub candidates: Vec<(CandidateId, Charge)>,
 }
 
-/// Everything that takes part.
+/// All objects that affect a drain. The model is immutable and shared by all simulation runs.
 #[derive(Debug)]
 pub struct Model<'a> {
     evicted: Evicted<'a>,
-    /// Nodes that are drained afterwards.
+    /// Nodes that later drains will take.
     pub later: Vec<NodeId>,
-    /// How thoroughly it is played.
+    /// How thoroughly the drain is simulated.
     pub effort: Effort,
 
-    /// What recreates them.
+    /// The controllers that recreate candidates.
     pub controllers: List<ControllerId, Controller<'a>>,
     pub workloads: List<WorkloadId, Workload<'a>>,
-    /// Budgets over them.
+    /// The PDBs that select candidates.
     pub budgets: List<BudgetId, Budget<'a>>,
-    /// Quotas over replacements.
+    /// The quotas that apply to replacements.
     pub quotas: Vec<Rationed<'a>>,
-    /// What answers.
+    /// The backends of webhooks, aggregated APIs and Services.
     pub backends: List<BackendId, Backend<'a>>,
     pub hooks: List<WebhookId, Hook<'a>>,
-    /// For each turn, the cordon of its node.
+    /// The cordon request for each drained node, in drain order.
     pub cordons: Vec<ApiCall>,
-    /// Aggregated APIs with a Service, and what answers each.
+    /// Aggregated APIs that are backed by a Service, with their backends.
     pub apis: Vec<(&'a ApiService, BackendId)>,
-    /// Custom resources with a conversion webhook, and what answers each.
+    /// CRDs that have a conversion webhook, with their backends.
     pub conversions: Vec<(&'a CustomResourceDefinition, BackendId)>,
-    /// Plain Services that evicted pods are behind.
+    /// Ordinary Services that have an evicted pod as an endpoint.
     pub plain_services: Vec<BackendId>,
-    /// Kueue's processes.
+    /// Kueue's controller pods.
     pub kueue: Alive,
-    /// The worker's processes.
+    /// The GPUStack worker's pods.
     pub worker: Alive,
-    /// Pods that were waiting for a node before the drain.
+    /// Pods that were already waiting for a node before the drain.
     pub waiting: List<WaitingId, Waiting<'a>>,
-    /// Names for replacements.
+    /// A placeholder name for each candidate's replacement.
     pub names: &'a List<CandidateId, String>,
-    /// What was not read or is not modelled.
+    /// Facts that were not read or are not modelled.
     pub gaps: Gaps,
 }
 
@@ -302,8 +313,7 @@ pub(super) fn count(number: usize) -> i64 {
 }
 
 impl<'a> Model<'a> {
-    /// Gathers what takes part in the drain of the nodes, in this order, from the cluster before
-    /// it.
+    /// Builds the model for draining `nodes` in the given order.
     pub fn new(
         before: &Before<'a>,
         pod_templates: &'a PodTemplates,
@@ -327,7 +337,7 @@ impl<'a> Model<'a> {
         gaps.extend(
             [of_owners, of_serving, of_budgets, of_admission, held.gaps].into_iter().flatten(),
         );
-        // A play looks these up for each pod in each step, so they are kept with the pod.
+        // Runs look these up for every pod at every step, so store them on the candidate.
         let of_pods = owned.iter().zip(removals).zip(held.blockers);
         for (candidate, ((controller, removal), blockers)) in
             evicted.candidates.iter_mut().zip(of_pods)
@@ -363,12 +373,12 @@ impl<'a> Model<'a> {
         }
     }
 
-    /// The workload of a controller.
+    /// Returns the workload that a controller belongs to.
     pub fn workload_of(&self, controller: ControllerId) -> &Workload<'a> {
         &self.workloads[self.controllers[controller].workload]
     }
 
-    /// The controllers of a workload: a Deployment has several during a rollout.
+    /// Returns a workload's controllers. A Deployment has several during a rollout.
     pub fn controllers_of(
         &self,
         workload: WorkloadId,
@@ -376,7 +386,8 @@ impl<'a> Model<'a> {
         self.controllers.iter().filter(move |controller| controller.workload == workload)
     }
 
-    /// The name of a ReplicaSet, where pods of other revisions of its Deployment are Ready.
+    /// Returns the controller's name if it is a ReplicaSet whose workload has Ready pods, which may
+    /// belong to other revisions.
     pub fn revision(&self, controller: ControllerId) -> Option<&str> {
         let Owner::ReplicaSet { set, .. } = &self.controllers[controller].owner else {
             return None;
@@ -384,25 +395,27 @@ impl<'a> Model<'a> {
         (self.workload_of(controller).ready_before > 0).then_some(&set.metadata.name)
     }
 
-    /// The controller that recreates a pod.
+    /// Returns the controller that recreates a candidate.
     pub fn controller_of(&self, pod: CandidateId) -> Option<&Controller<'a>> {
         self.candidates[pod].controller.map(|controller| &self.controllers[controller])
     }
 
-    /// Whether a node has so many pods to remove that seconds pass between the first and the last.
+    /// Returns whether the node has more pods to remove than kubectl's request burst, so that
+    /// seconds pass between the first and the last request.
     pub fn throttled(&self, turn: usize) -> bool {
         let of_node = self.candidates.iter().filter(|candidate| candidate.turn == turn);
         of_node.filter(|candidate| self.removed(candidate)).count() > drain::BURST
     }
 
-    /// Whether a request needs a webhook that has all its endpoints on the drained nodes.
+    /// Returns whether a request needs a webhook whose endpoints are all on the drained nodes.
     fn loses_webhook(&self, call: &ApiCall) -> bool {
         let mut backends = call.webhooks.iter().filter_map(|(hook, _)| self.hooks[*hook].backend);
         backends.any(|backend| self.backends[backend].is_drained())
     }
 
-    /// Whether it matters how long the last pods of a webhook or a controller still work: for
-    /// replacements, when they are created or bound, or for the end of pods.
+    /// Returns whether the result depends on how long the last pods of a webhook or controller keep
+    /// working while they terminate. This can affect creating and binding replacements, and
+    /// deleting evicted pods.
     pub fn last_backends_make_way(&self) -> bool {
         let ends = self.candidates.iter().map(|candidate| &candidate.removal.end);
         let starts = self.controllers.iter().map(|controller| &controller.start);
@@ -411,7 +424,8 @@ impl<'a> Model<'a> {
             || self.candidates.iter().any(|candidate| self.finalizer_races(candidate))
     }
 
-    /// Whether a pod's finalizer may be removed just before what that needs is evicted.
+    /// Returns whether removing the pod's finalizer races with the eviction of a component that the
+    /// removal needs.
     fn finalizer_races(&self, candidate: &Candidate<'_>) -> bool {
         let drained = |alive: &Alive| alive.others == 0 && !alive.candidates.is_empty();
         let webhook = self.loses_webhook(&candidate.removal.update);
@@ -430,19 +444,18 @@ impl<'a> Model<'a> {
         })
     }
 
-    /// The turns whose node is not cordoned, since a webhook refuses that before anything is
-    /// evicted.
+    /// Returns the drain positions of the nodes whose cordon a webhook rejects before any eviction.
     pub fn uncordoned(&self) -> Vec<usize> {
         let start = super::state::State::new(self, true, super::state::TerminationGrace::No);
         (0..self.cordons.len()).filter(|turn| !start.admits(self, &self.cordons[*turn])).collect()
     }
 
-    /// Whether the cordon of some node fails.
+    /// Returns whether cordoning any of the nodes fails.
     pub fn cordon_fails(&self) -> bool {
         !self.uncordoned().is_empty()
     }
 
-    /// The state of a budget, by the pods under it.
+    /// Recomputes a PDB's status from the pods that it selects.
     pub(super) fn computed(&self, budget: &Budget<'a>, pods: &[Counted<'a>]) -> Allowance {
         let mut now = Allowance { stale: false, ..budget.first };
         match disruption::status(self.snapshot, budget.budget, pods) {
@@ -453,7 +466,7 @@ impl<'a> Model<'a> {
                     now.desired = desired;
                 }
             }
-            // Without the controllers' scale the numbers that were read are all there is.
+            // Without the controllers' scale, fall back to the status in the snapshot.
             Err(_) => return budget.first,
         }
         now

@@ -1,4 +1,4 @@
-//! What replaces the pods that go.
+//! Collects the controllers and workloads that replace the removed pods.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,16 +22,16 @@ use super::owners::readiness::NeverReady;
 use super::pod_templates::PodTemplates;
 use super::{Candidate, Controller, Evicted, Gaps, List, Start, Waiting, Workload};
 
-/// Kind of the workload that a model's pod of GPUStack's is by itself.
+/// The workload kind of a GPUStack model pod, which has no controller and is its own workload.
 pub const POD: &str = "Pod";
 
-/// The controllers and workloads of the pods that may go.
+/// The model pass that collects the controllers and workloads of the candidates.
 pub(super) struct Owners<'p, 'a> {
     evicted: &'p Evicted<'a>,
     pub controllers: List<ControllerId, Controller<'a>>,
     pub workloads: List<WorkloadId, Workload<'a>>,
     pub waiting: List<WaitingId, Waiting<'a>>,
-    /// What recreates each candidate.
+    /// The controller that recreates each candidate.
     pub owned: List<CandidateId, Option<ControllerId>>,
     pub gaps: Gaps,
 }
@@ -46,7 +46,7 @@ impl<'p, 'a> Owners<'p, 'a> {
         owners
     }
 
-    /// The workload of a pod, of which the pods that stay are counted later.
+    /// Adds a candidate's workload. Its remaining pods are counted later.
     fn add_workload(&mut self, index: CandidateId, key: WorkloadKey) -> WorkloadId {
         let candidate = &self.evicted.candidates[index];
         let alone = key.kind == POD;
@@ -63,7 +63,7 @@ impl<'p, 'a> Owners<'p, 'a> {
         self.workloads.add(workload)
     }
 
-    /// The controller of a pod, and what is not known about its volumes.
+    /// Adds a candidate's controller, and records gaps about its volumes.
     fn add_controller(
         &mut self,
         index: CandidateId,
@@ -92,8 +92,8 @@ impl<'p, 'a> Owners<'p, 'a> {
             let candidate = &self.evicted.candidates[index];
             let pod = candidate.pod;
             let Some((kind, name, key)) = self.recreated_by(candidate) else { continue };
-            // A finished pod is replaced already, but for that of a DaemonSet, which waits for it
-            // to be gone.
+            // A finished pod has already been replaced. The exception is a DaemonSet, which waits
+            // until the pod is deleted.
             if !self.evicted.leaves(candidate)
                 || pod.finished() && !matches!(candidate.owner, Owner::DaemonSet(_))
             {
@@ -101,12 +101,12 @@ impl<'p, 'a> Owners<'p, 'a> {
             }
             let workload = self.workloads.find(|workload| workload.key == key);
             let workload = workload.unwrap_or_else(|| self.add_workload(index, key));
-            // Each node has its own pod of a DaemonSet.
+            // A DaemonSet's pod is tied to its node, so each is modelled separately.
             let alone = matches!(self.evicted.candidates[index].owner, Owner::DaemonSet(_));
             let namespace = pod.metadata.namespace.to_string();
             let own_template =
                 pod_templates.templates.get(&(namespace.clone(), pod.metadata.name.clone()));
-            // A pod with a template of its own is a controller of its own.
+            // A pod with its own template is modelled as a separate controller.
             let own_name = match own_template.is_some() || alone {
                 true => format!("{name}/{}", pod.metadata.name),
                 false => name.clone(),
@@ -124,8 +124,8 @@ impl<'p, 'a> Owners<'p, 'a> {
         }
     }
 
-    /// Kind and name of what recreates a pod, and its workload: its controller, or for a model of
-    /// GPUStack's that a worker starts again the pod itself.
+    /// Returns the kind and name of the object that recreates a pod, and its workload. This is the
+    /// pod's controller, or the pod itself for a GPUStack model that a worker restarts.
     fn recreated_by(&self, candidate: &Candidate<'_>) -> Option<(String, String, WorkloadKey)> {
         let meta = &candidate.pod.metadata;
         match meta.controller() {
@@ -141,8 +141,8 @@ impl<'p, 'a> Owners<'p, 'a> {
         }
     }
 
-    /// Notes claims of which it is not known whether their data stays on the node, and volumes in
-    /// the pod itself whose driver may be missing elsewhere.
+    /// Records gaps for claims whose data may be local to the node, and for inline CSI volumes
+    /// whose driver may be missing on other nodes.
     fn note_volumes(&mut self, controller: &Controller<'_>) {
         let Some(template) = controller.template else { return };
         if let Err(missing) = self.evicted.snapshot.csi_nodes.all()
@@ -173,7 +173,7 @@ impl<'p, 'a> Owners<'p, 'a> {
         }
     }
 
-    /// What is not known of a candidate's controller.
+    /// Records a gap if the candidate's controller was not read or its behavior is unknown.
     fn note_owner(&mut self, index: CandidateId) {
         let (Candidate { pod, owner, .. }, controller) =
             (&self.evicted.candidates[index], self.owned[index]);
@@ -182,7 +182,8 @@ impl<'p, 'a> Owners<'p, 'a> {
             Owner::Unknown(_, missing) => Gap::unread(format!("what replaces {name}"), missing)
                 .of(Class::Replacements)
                 .decisive(),
-            // Without its Deployment neither the other pods of a rollout nor a component are known.
+            // Without the Deployment, neither the other pods of a rollout nor the GPUStack
+            // component can be identified.
             Owner::ReplicaSet { set, deployment: None, .. } => {
                 let parent = set.metadata.controller().filter(|parent| parent.kind == "Deployment");
                 match parent.map(|parent| {
@@ -226,7 +227,8 @@ impl<'p, 'a> Owners<'p, 'a> {
             (None, None) => None,
         };
         let failing = self.failing_rollout(owner, pod);
-        // Pods do not tell whether a partition or a rollback keeps the broken template from it.
+        // An inferred StatefulSet does not show whether a partition or a rollback protects this pod
+        // from the broken template.
         let assumed = failing.is_some()
             && self.evicted.snapshot.is_inferred(Kind::StatefulSet, namespace, owner_name(owner));
         let mut controller = Controller {
@@ -239,10 +241,11 @@ impl<'p, 'a> Owners<'p, 'a> {
             unknown: false,
             template,
             load: template.as_ref().map(Load::of).unwrap_or_default(),
-            // Kueue lets a model's pod in, or leaves it alone where its node is named.
+            // Kueue gates a model's pod until it admits it, but ignores pods that name their node.
             gated: template.is_some_and(|template| gated(template.spec))
                 || tenants::admitted_by_kueue(pod) && !matches!(owner, Owner::Bare),
-            // The one by which others see it: two that preempt each other would never end.
+            // Use the priority that other pods see. Otherwise two pods could preempt each other
+            // forever.
             priority: preemption::priority(template.map_or(&*pod.spec, |template| template.spec)),
             preempts: pod.spec.preemption_policy.as_deref() != Some("Never"),
             becomes_ready: pod.ready(),
@@ -276,11 +279,11 @@ impl<'p, 'a> Owners<'p, 'a> {
         controller
     }
 
-    /// Whether and when the owner of a pod makes another one in its place.
+    /// Decides whether and when the pod's owner creates a replacement.
     fn decide_recreation(&self, controller: &mut Controller<'a>, candidate: &Candidate<'a>) {
         let pod = candidate.pod;
         match &candidate.owner {
-            // Whatever has no controller gets here only where GPUStack's worker makes it again.
+            // A pod without a controller only gets here if GPUStack's worker recreates it.
             Owner::Bare => controller.when = Some(When::AfterGone),
             owner if owner.terminating() => {
                 controller.why_none = Some("its controller is being deleted".to_owned())
@@ -302,8 +305,8 @@ impl<'p, 'a> Owners<'p, 'a> {
                     controller.when = Some(job::when(owner, may_wait));
                 }
             },
-            // It tolerates the cordon, and is made for this node; after a preemption there may be
-            // no room for it.
+            // A DaemonSet pod tolerates the cordon and is recreated for the same node. After a
+            // preemption it may no longer fit there, so it goes through the scheduler.
             Owner::DaemonSet(_) => {
                 controller.when = Some(When::AfterGone);
                 controller.pinned = pod.node().filter(|_| !candidate.victim);
@@ -353,7 +356,8 @@ impl<'p, 'a> Owners<'p, 'a> {
         }
     }
 
-    /// Why no new pod of the template of a pod starts, if another one shows that.
+    /// Returns why new pods of this pod's template cannot start, if an unready sibling shows a
+    /// configuration error.
     fn unconfigurable(&self, workload: WorkloadId, pod: &Pod) -> Option<NeverReady> {
         let before = &self.evicted.before;
         let made = before.of_workload(&self.workloads[workload].key);
@@ -362,8 +366,8 @@ impl<'p, 'a> Owners<'p, 'a> {
         readiness::unconfigurable(unready.filter(|other| workloads::same_template(pod, other)))
     }
 
-    /// Why the next pod of a StatefulSet does not become Ready while its rollout is stalled: no pod
-    /// is that was made by its template.
+    /// Returns why a StatefulSet's next pod will not become Ready during a stalled rollout, where
+    /// pods of the same template have started but none is Ready.
     fn failing_rollout(&self, owner: &Owner<'_>, pod: &Pod) -> Option<NeverReady> {
         let made_so = self.made_like_next(owner, pod)?;
         let started = made_so.iter().filter(|pod| pod.node().is_some() && !pod.starting());
@@ -375,7 +379,8 @@ impl<'p, 'a> Owners<'p, 'a> {
         })
     }
 
-    /// The pods of a StatefulSet's rollout that were made by the template of a pod's replacement.
+    /// Returns the pods that have the same template as this pod's replacement, or `None` unless the
+    /// owner is a StatefulSet in a rollout.
     fn made_like_next(&self, owner: &Owner<'_>, pod: &Pod) -> Option<Vec<&'a Pod>> {
         let Owner::StatefulSet(set) = owner else { return None };
         if !stateful_set::rolls(set) {
@@ -390,6 +395,8 @@ impl<'p, 'a> Owners<'p, 'a> {
         Some(made_so.collect())
     }
 
+    /// Returns the template's claims that attach to one node at a time, each with whether that is
+    /// certain.
     fn single_node(&self, template: &Incoming<'a>) -> Vec<(&'a str, bool)> {
         let claims = template
             .spec
@@ -406,7 +413,7 @@ impl<'p, 'a> Owners<'p, 'a> {
             .collect()
     }
 
-    /// The controller of a workload that has this name and keeps a number of replicas.
+    /// Finds the workload's controller with this name, if it has a desired replica count.
     fn scaled_controller(&self, workload: WorkloadId, name: &str) -> Option<ControllerId> {
         self.controllers.find(|controller| {
             controller.workload == workload
@@ -415,6 +422,7 @@ impl<'p, 'a> Owners<'p, 'a> {
         })
     }
 
+    /// Counts each workload's pods, and collects those that stay or are waiting for a node.
     fn gather_workloads(&mut self) {
         let several = self.workloads.iter().filter(|workload| workload.key.kind != POD);
         let namespaces: BTreeSet<String> =

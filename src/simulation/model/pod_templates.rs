@@ -1,4 +1,4 @@
-//! Objects that the model borrows and the snapshot does not hold.
+//! Derives the pod specs of replacements, as admission would store them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,41 +16,41 @@ use crate::kubernetes::workloads::{self, Owner};
 
 use super::super::ids::{CandidateId, List};
 
-/// Objects that the model borrows and the snapshot does not hold.
+/// Derived objects that the model borrows but the snapshot does not contain.
 #[derive(Debug, Default)]
 pub struct PodTemplates {
     pub(super) templates: BTreeMap<(String, String), (Shared<StringMap>, PodSpec)>,
-    /// By kind, namespace and name of the owner: its template as the API server stores a pod of it.
+    /// Each owner's pod template after admission, keyed by the owner's kind, namespace and name.
     pub(super) admitted: BTreeMap<(String, String, String), PodSpec>,
     pub(super) names: List<CandidateId, String>,
-    /// Stands in for a budget that was not read.
+    /// The placeholder for PDBs that were not read.
     pub(super) unread_budget: PodDisruptionBudget,
-    /// Namespace and name of pods off the drained nodes that replacements may preempt.
+    /// The namespace and name of each pod on other nodes that a replacement may preempt.
     pub(super) victims: BTreeSet<(String, String)>,
-    /// Nodes that are drained afterwards: whatever else makes nodes alike, it matters which of
-    /// these a pod is on.
+    /// Nodes that later drains will take. It matters which of these a pod lands on, even if they
+    /// are otherwise equivalent.
     pub(super) later: Vec<String>,
     pub(super) effort: Effort,
 }
 
-/// How thoroughly a drain is played.
+/// Settings for how thoroughly a drain is simulated.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Effort {
-    /// Whether another drain follows: then it matters where replacements go, even where this drain
-    /// comes to the same.
+    /// Whether another drain follows. Replacement placement then matters even if it does not change
+    /// the result of this drain.
     pub followed: bool,
-    /// Whether a few plays suffice.
+    /// Whether a few runs are enough.
     pub quick: bool,
 }
 
 impl PodTemplates {
-    /// The same where these nodes are drained afterwards, as far as they are known.
+    /// Sets the effort, and the nodes that are known to be drained afterwards.
     pub fn before(self, later: &[String], effort: Effort) -> Self {
         Self { later: later.to_vec(), effort, ..self }
     }
 
-    /// Stand-in templates and names for the replacements of the pods on the given nodes, and of
-    /// those that may be preempted, by namespace and name.
+    /// Builds templates and placeholder names for the replacements of the pods on `nodes` and of
+    /// `victims`, which are given by namespace and name.
     pub fn new(
         snapshot: &Snapshot,
         nodes: &[String],
@@ -61,7 +61,7 @@ impl PodTemplates {
             |pod: &Pod| pod.node().is_some_and(|node| nodes.iter().any(|name| name == node));
         let preempted =
             victims.iter().filter_map(|(namespace, name)| snapshot.pods.find(namespace, name));
-        // In the order of the candidates.
+        // The order must match that of the candidates, because `names` shares their ids.
         let on_nodes = nodes.iter().flat_map(|node| snapshot.pods.seen_on(node));
         for pod in on_nodes.chain(preempted.filter(|pod| !drained(pod))) {
             let namespace = pod.metadata.namespace.as_str();
@@ -81,14 +81,14 @@ impl PodTemplates {
                         .templates
                         .insert(key, (labels, admitted(&spec, pod, Origin::Admission)));
                 }
-                // A pod of an owner that is not known stands in for its own replacement.
+                // If the owner is unknown, the pod itself serves as the template.
                 Owner::Custom(_) | Owner::Unknown(..) => {
                     let (labels, spec) = tenants::template(snapshot, pod);
                     pod_templates
                         .templates
                         .insert(key, (labels, admitted(&spec, pod, Origin::Admission)));
                 }
-                // It keeps its affinity to its own node.
+                // A preempted DaemonSet pod keeps its affinity to its own node.
                 Owner::DaemonSet(_) if !drained(pod) => {
                     let spec = (*pod.spec).clone();
                     pod_templates.templates.insert(key, (pod.metadata.labels.clone(), spec));
@@ -98,7 +98,7 @@ impl PodTemplates {
                         == Made::ByOlderTemplate =>
                 {
                     let mut spec = (*shown.spec).clone();
-                    // Each has claims of its own.
+                    // Each StatefulSet pod has its own claims.
                     spec.volumes = pod.spec.volumes.clone();
                     pod_templates.templates.insert(key, (pod.metadata.labels.clone(), spec));
                 }
@@ -117,8 +117,7 @@ impl PodTemplates {
                         (reference.kind.clone(), namespace.to_owned(), reference.name.clone());
                     pod_templates.admitted.entry(key).or_insert_with(|| match owner.template() {
                         Some(template) => admitted(&template.spec, shown, origin),
-                        // A pod stands in for the template of an owner that is not known, but for
-                        // where it is.
+                        // If the owner's template is unknown, use the pod's spec without its node.
                         None => (*pod.spec).clone(),
                     });
                 }
@@ -128,15 +127,15 @@ impl PodTemplates {
     }
 }
 
-/// The template of a pod's replacement as the API server stores it, by what it made of the pod that
-/// is `shown`: what a default class gave the pod, or its controller, they give its replacement.
+/// Predicts the spec of a pod's replacement after admission, using `shown` as evidence. What a
+/// default class or a controller added to that pod is assumed to be added to the replacement too.
 fn as_admitted(
     snapshot: &Snapshot,
     pod: &Pod,
     template: &PodSpec,
     (shown, origin): (&Pod, Origin),
 ) -> PodSpec {
-    // The server knows what it makes of it.
+    // Prefer the API server's own dry-run result.
     if let Some(Replacement::Admitted(spec)) = snapshot.answers.replacement(pod) {
         return PodSpec::clone(spec);
     }
@@ -149,20 +148,20 @@ fn as_admitted(
         spec.scheduling_group.clone_from(&pod.spec.scheduling_group);
         spec.workload_ref.clone_from(&pod.spec.workload_ref);
     }
-    // Where a pod runs that Kueue let in is decided anew for the next.
+    // Kueue decides the placement again for each pod that it admits, so do not copy it.
     if !tenants::admitted_by_kueue(pod) {
         injected::add(&mut spec, &shown.spec);
     }
     let mut spec = creation::admitted(snapshot, &pod.metadata.namespace, &spec);
-    // Where its class was not read, the running pod tells what that gives.
+    // If the PriorityClass was not read, take its value from the running pod.
     spec.priority = spec.priority.or(pod.spec.priority);
     injected::add_resources(&mut spec, template, &shown.spec, origin);
     spec
 }
 
-/// The pod that shows what admission makes of the template by which a pod is made again: the pod
-/// itself, or where a rollout has not reached it, one that was made by that template; and how sure
-/// that is.
+/// Returns a pod that shows how admission changes the replacement's template, and how reliable that
+/// evidence is. This is the pod itself or, if a rollout has not reached it yet, a sibling that was
+/// created from that template.
 fn shown<'a>(snapshot: &'a Snapshot, owner: &Owner<'_>, pod: &'a Pod) -> (&'a Pod, Origin) {
     match owner {
         Owner::StatefulSet(set) => {
@@ -177,19 +176,19 @@ fn shown<'a>(snapshot: &'a Snapshot, owner: &Owner<'_>, pod: &'a Pod) -> (&'a Po
             });
             sibling.map_or((pod, Origin::Unsure), |sibling| (sibling, origin(sibling)))
         }
-        // The template of one without a Deployment may have been edited.
+        // The template of a ReplicaSet without a Deployment may have been edited in place.
         Owner::ReplicaSet { deployment: None, .. } => (pod, Origin::Unsure),
         _ => (pod, origin(pod)),
     }
 }
 
-/// The spec of a later generation has changed since admission, or may have
-/// (`pkg/registry/core/pod/strategy.go`).
+/// Returns whether the pod's spec is still as admitted. After generation 1 it has changed, or may
+/// have (`pkg/registry/core/pod/strategy.go`).
 fn origin(pod: &Pod) -> Origin {
     if pod.metadata.generation == 1 { Origin::Admission } else { Origin::Unsure }
 }
 
-/// The spec of one more pod of a pod's controller, as the API server would store it now.
+/// Returns the spec that the API server would store for the next pod of this pod's controller.
 pub fn next_spec(snapshot: &Snapshot, pod: &Pod) -> PodSpec {
     let owner = workloads::owner(snapshot, pod);
     match owner.template() {

@@ -1,4 +1,4 @@
-//! What may refuse an eviction, a cordon or a new pod.
+//! Finds the webhooks, policies and quotas that may reject an eviction, a cordon or a new pod.
 
 use crate::catalog::operators::{self, EvictionWebhook, Operator};
 use crate::cluster::answers::{Denied, Replacement};
@@ -13,63 +13,63 @@ use crate::kubernetes::workloads::Owner;
 use super::super::ids::{CandidateId, ControllerId, WebhookId};
 use super::{ApiCall, Budget, BudgetId, Budgets, Evicted, Gaps, List, Owners, Rationed, Serving};
 
-/// The requests by which a pod goes.
+/// The API requests that remove a pod.
 #[derive(Clone, Debug, Default)]
 pub struct Removal<'a> {
-    /// Its eviction, or its preemption.
+    /// The eviction, or the requests for a plain delete or a preemption.
     pub eviction: ApiCall,
-    /// A webhook that is there to judge evictions, and may refuse this one.
+    /// A webhook that specifically validates evictions, and may reject this one.
     pub judged_by: Option<WebhookId>,
-    /// The operator whose webhook refuses its eviction, to move it in its own way.
+    /// The operator whose webhook rejects the eviction in order to move the pod itself.
     pub moved_by: Option<(&'static Operator, &'static EvictionWebhook)>,
-    /// The refusal with which the API server's admission answered its eviction, when it was asked.
+    /// The admission denial that a dry run of the eviction returned.
     pub denied: Option<&'a Denied>,
-    /// An update of it, such as the removal of a finalizer.
+    /// A pod update, such as the removal of a finalizer.
     pub update: ApiCall,
-    /// What the kubelet asks once it has ended: to write that, and to delete it for good.
+    /// The kubelet's status update and final delete after the containers have stopped.
     pub end: ApiCall,
 }
 
 impl Removal<'_> {
-    /// Whether a webhook may reject the eviction for good.
+    /// Returns whether a webhook may reject the eviction permanently.
     pub fn may_be_denied(&self) -> bool {
         self.denied.is_some() || self.moved_by.is_some_and(|(_, webhook)| !webhook.retried())
     }
 }
 
-/// The requests by which a replacement comes to serve.
+/// The API requests needed before a replacement serves traffic.
 #[derive(Clone, Debug, Default)]
 pub struct Start {
-    /// The creation of a replacement.
+    /// The pod creation.
     pub creation: ApiCall,
-    /// Its binding to a node.
+    /// The binding to a node.
     pub binding: ApiCall,
-    /// The kubelet's report that it runs.
+    /// The kubelet's status update.
     pub status: ApiCall,
-    /// Its entry among the endpoints of a Service.
+    /// The EndpointSlice update that adds the pod.
     pub endpoints: ApiCall,
-    /// What quotas charge for it.
+    /// The pod's quota usage.
     pub charge: Charge,
 }
 
 impl Start {
-    /// Whether both the creation and the binding call webhooks.
+    /// Returns whether both the creation and the binding call webhooks.
     pub fn calls_webhooks_twice(&self) -> bool {
         !self.creation.webhooks.is_empty() && !self.binding.webhooks.is_empty()
     }
 }
 
-/// The requests of a drain, and what may refuse each.
+/// The model pass that collects a drain's API requests and what may reject each.
 pub(super) struct Admission<'p, 'a> {
     evicted: &'p Evicted<'a>,
     owners: &'p Owners<'p, 'a>,
     serving: &'p Serving<'p, 'a>,
     budgets: &'p List<BudgetId, Budget<'a>>,
-    /// For each drained node.
+    /// One entry per drained node.
     pub cordons: Vec<ApiCall>,
-    /// For each controller.
+    /// One entry per controller.
     pub starts: Vec<Start>,
-    /// For each candidate.
+    /// One entry per candidate.
     pub removals: Vec<Removal<'a>>,
     pub quotas: Vec<Rationed<'a>>,
     pub gaps: Gaps,
@@ -93,13 +93,14 @@ impl<'p, 'a> Admission<'p, 'a> {
         found
     }
 
-    /// Requests that are made together, with the webhooks that they need.
+    /// Combines requests that are made together into one call, with all the webhooks they need.
     fn calls<'r>(&mut self, requests: impl IntoIterator<Item = Request<'r>>) -> ApiCall {
         let webhooks = requests.into_iter().flat_map(|request| self.called(&request)).collect();
         ApiCall { webhooks, ..ApiCall::default() }
     }
 
-    /// Webhooks called for a request that fails when they do, and whether the call is certain.
+    /// Returns the fail-closed webhooks that match a request, each with whether the match is
+    /// certain.
     fn called(&mut self, request: &Request<'_>) -> Vec<(WebhookId, bool)> {
         let mut result = Vec::new();
         for (index, hook) in self.serving.hooks.with_ids() {
@@ -131,7 +132,7 @@ impl<'p, 'a> Admission<'p, 'a> {
         result
     }
 
-    /// The calls by which a replacement comes to serve.
+    /// Builds the requests that start a replacement of this controller.
     fn start(&mut self, index: ControllerId) -> Start {
         let controller = &self.owners.controllers[index];
         let Some(template) = controller.template.filter(|_| controller.when.is_some()) else {
@@ -150,7 +151,8 @@ impl<'p, 'a> Admission<'p, 'a> {
         let mut obstacles =
             creation::obstacles(self.evicted.snapshot, namespace, labels, template.spec);
         let (charge, quotas) = self.ration(index, template);
-        // What was read says it better.
+        // Use the ReplicaSet's last creation failure only if the snapshot shows no rejection, which
+        // would be the better explanation.
         if let Owner::ReplicaSet { set, .. } = controller.owner
             && !obstacles.iter().chain(&quotas).any(|it| matches!(it, Obstacle::Refused(_)))
         {
@@ -162,7 +164,7 @@ impl<'p, 'a> Admission<'p, 'a> {
             Some(Replacement::Denied(denied)) => {
                 obstacles = vec![Obstacle::Refused(denied.message.clone())];
             }
-            // The server has tried all of it.
+            // The dry run has already passed all admission checks.
             Some(Replacement::Admitted(_) | Replacement::NoRoomNow) => obstacles.clear(),
             None => obstacles.extend(quotas),
         }
@@ -170,7 +172,7 @@ impl<'p, 'a> Admission<'p, 'a> {
         Start { creation, binding, status, endpoints, charge }
     }
 
-    /// The calls by which a pod goes.
+    /// Builds the requests that remove a candidate.
     fn removal(&mut self, index: CandidateId) -> Removal<'a> {
         if !self.evicted.leaves(&self.evicted.candidates[index]) {
             return Removal::default();
@@ -186,7 +188,7 @@ impl<'p, 'a> Admission<'p, 'a> {
             !self.evicted.candidates[index].victim && !self.evicted.flags.disable_eviction;
         let mut eviction = match by_eviction {
             true => self.calls([evict].into_iter().chain(self.charge_budget(index))),
-            // The scheduler writes why, and deletes it
+            // The scheduler writes the reason to the victim's status and then deletes it
             // (`pkg/scheduler/framework/preemption/executor.go`).
             false if self.evicted.candidates[index].victim => self.calls([status, delete]),
             false => self.calls([delete]),
@@ -209,7 +211,7 @@ impl<'p, 'a> Admission<'p, 'a> {
         self.gaps.extend(gaps);
         let update = self.calls([update]);
         let removal = Removal { eviction, judged_by, moved_by, denied: None, update, end };
-        // What the API server answered stands above what could be told without it.
+        // The API server's dry-run result overrides the prediction.
         match self
             .evicted
             .snapshot
@@ -220,7 +222,8 @@ impl<'p, 'a> Admission<'p, 'a> {
             None => removal,
             Some(Ok(())) => Removal { moved_by: None, judged_by: None, ..removal },
             Some(Err(denied)) => {
-                // Of an operator that refuses until it has moved the pod, more is known than that.
+                // A known operator rejects evictions only until it has moved the pod, which says
+                // more than the denial does.
                 let known = moved_by.is_some_and(|(_, webhook)| webhook.retried());
                 let denied = Some(denied).filter(|denied| !(known && denied.retried()));
                 Removal { denied, judged_by: None, ..removal }
@@ -228,7 +231,7 @@ impl<'p, 'a> Admission<'p, 'a> {
         }
     }
 
-    /// An eviction that costs an allowance writes the budget's status.
+    /// Returns the PDB status update that an eviction makes if it consumes an allowed disruption.
     fn charge_budget(&self, index: CandidateId) -> Option<Request<'a>> {
         let candidate = &self.evicted.candidates[index];
         let [budget] = self.budgets.ids_where(|budget| budget.candidates.contains(&index))[..]
@@ -244,7 +247,7 @@ impl<'p, 'a> Admission<'p, 'a> {
         })
     }
 
-    /// The operator whose webhook refuses the eviction of a pod, as long as that is served.
+    /// Returns the operator whose webhook rejects the pod's eviction, if that webhook is available.
     fn moved_by(&self, pod: &Pod) -> Option<(&'static Operator, &'static EvictionWebhook)> {
         let none = StringMap::new();
         let request = Request::pod(Operation::Create, "eviction", &pod.metadata.namespace, &none);
@@ -259,10 +262,11 @@ impl<'p, 'a> Admission<'p, 'a> {
         })
     }
 
-    /// A webhook that is called for evictions by name, and so is there to refuse some, where it
-    /// answers when the drain begins, if only until its own pods go. What those of known operators
-    /// answer is known; and one that takes every kind of request is taken to admit, as for new
-    /// pods.
+    /// Finds a webhook that names the eviction subresource, and so presumably rejects some
+    /// evictions. It must be available when the drain begins, even if its pods are evicted later.
+    ///
+    /// Webhooks of known operators are excluded, because their responses are known. A webhook that
+    /// matches all resources is assumed to admit the request, as it is for new pods.
     fn judged_by(&self, pod: &Pod) -> Option<WebhookId> {
         let none = StringMap::new();
         let request = Request::pod(Operation::Create, "eviction", &pod.metadata.namespace, &none);
@@ -283,7 +287,7 @@ impl<'p, 'a> Admission<'p, 'a> {
         })
     }
 
-    /// The patch that cordons a node; nothing is asked where it is cordoned already.
+    /// Builds the request that cordons a node. A node that is already cordoned needs none.
     fn cordon(&mut self, turn: usize) -> ApiCall {
         let node = self.evicted.placement.node(self.evicted.nodes[turn]).node();
         if node.spec.unschedulable {
@@ -296,8 +300,8 @@ impl<'p, 'a> Admission<'p, 'a> {
         }])
     }
 
-    /// Puts the replacements of a controller under the quotas of their namespace; what these
-    /// refuse, or may, for good.
+    /// Registers a controller's replacements with the quotas of their namespace. Returns the usage
+    /// of one replacement, and the reasons why a quota rejects it permanently or might.
     fn ration(&mut self, index: ControllerId, template: Incoming<'a>) -> (Charge, Vec<Obstacle>) {
         let namespace = template.namespace;
         let quotas = match quota::quotas(self.evicted.snapshot, namespace) {
@@ -351,8 +355,8 @@ impl<'p, 'a> Admission<'p, 'a> {
         (charge, obstacles)
     }
 
-    /// The candidates that a quota charges. One that is overdue may be charged no more, and so
-    /// gives nothing back.
+    /// Returns the candidates that count against a quota. An overdue pod may no longer be counted,
+    /// so its deletion frees nothing.
     fn charged(&self, quota: &Quota<'_>, namespace: &str) -> Vec<(CandidateId, Charge)> {
         self.evicted
             .candidates

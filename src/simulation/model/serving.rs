@@ -1,4 +1,4 @@
-//! Webhooks, aggregated APIs and Services, and the pods behind them.
+//! Collects webhooks, aggregated APIs and Services, and the pods behind them.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +14,7 @@ use crate::kubernetes::scheduling::Incoming;
 use super::super::ids::{BackendId, WebhookId};
 use super::{Backend, Candidate, Evicted, Gaps, Hook, List, Owners};
 
-/// What the API server calls, and the pods that answer it.
+/// The model pass that collects the services that the API server calls, and their endpoints.
 pub(super) struct Serving<'p, 'a> {
     evicted: &'p Evicted<'a>,
     owners: &'p Owners<'p, 'a>,
@@ -62,8 +62,8 @@ impl<'p, 'a> Serving<'p, 'a> {
             let (backend, url) = match admission::endpoint(&configured.webhook.client_config) {
                 Endpoint::Service { namespace, name, port } => {
                     let backend = self.backend_of(namespace, name, port);
-                    // Nothing of the drain depends on who answers one whose failure is ignored, or
-                    // that is asked about other kinds.
+                    // Unknown endpoints do not matter if the webhook fails open, or only matches
+                    // resources that a drain does not touch.
                     if admission::fails_closed(webhook) && admission::concerns_drains(webhook) {
                         self.note_unknown(backend);
                     }
@@ -76,9 +76,9 @@ impl<'p, 'a> Serving<'p, 'a> {
         }
     }
 
-    /// What answers at a webhook's address, where that is a pod of the drained nodes: by
-    /// the pod's own address, or by its node's and a port that it binds there. Whatever replaces
-    /// the pod elsewhere has another address.
+    /// Adds a backend for a webhook URL that a candidate serves, through its pod IP or through a
+    /// host port on its node. The backend has no controllers, because a replacement on another node
+    /// gets a different address.
     fn behind(&mut self, url: &str, host: &str) -> Option<BackendId> {
         let port =
             url.parse::<http::Uri>().ok().and_then(|parsed| parsed.port_u16()).unwrap_or(443);
@@ -90,7 +90,7 @@ impl<'p, 'a> Serving<'p, 'a> {
         Some(self.backends.add(Backend { name: url.to_owned(), candidates, ..Backend::default() }))
     }
 
-    /// Whether a pod that may go answers at a port of a host.
+    /// Returns whether a Ready pod that may be removed serves `host:port`.
     fn answers_at(&self, candidate: &Candidate<'_>, host: &str, port: u16) -> bool {
         let (pod, node) = (candidate.pod, self.evicted.placement.node(candidate.node).node());
         if !self.evicted.leaves(candidate) || !pod.ready() {
@@ -149,7 +149,7 @@ impl<'p, 'a> Serving<'p, 'a> {
         }
     }
 
-    /// What answers at a Service's port.
+    /// Returns the backend for a Service port, adding it on first use.
     fn backend_of(&mut self, namespace: &str, name: &str, port: Option<i64>) -> BackendId {
         if let Some(known) = self.backends.find(|backend| {
             backend.namespace == namespace && backend.name == name && backend.port == port
@@ -178,7 +178,7 @@ impl<'p, 'a> Serving<'p, 'a> {
                     }
                 }
             }
-            // No drain takes it away.
+            // A drain cannot remove an external endpoint.
             Route::External(_) => backend.others.push(""),
             Route::Broken(why) => backend.broken = Some(why),
             Route::Unknown(missing) => backend.unknown = Some(missing),
@@ -186,15 +186,15 @@ impl<'p, 'a> Serving<'p, 'a> {
         self.backends.add(backend)
     }
 
-    /// Notes that it is not known who answers, where something depends on it.
+    /// Records a gap if the endpoints of a backend that the drain depends on are unknown.
     fn note_unknown(&mut self, backend: BackendId) {
         let Backend { namespace, name, unknown, .. } = &self.backends[backend];
         if let Some(missing) = unknown {
             let gap =
                 Gap::unread(format!("who answers behind Service {namespace}/{name}"), missing)
                     .of(Class::Calls);
-            // Without the Service its pods are not known, but they are in its namespace; endpoints
-            // may be anywhere.
+            // An unread Service can only select pods in its own namespace, but unread
+            // EndpointSlices can point anywhere.
             let mine = |candidate: &Candidate<'_>| {
                 self.evicted.leaves(candidate) && candidate.pod.metadata.namespace == *namespace
             };
@@ -204,6 +204,7 @@ impl<'p, 'a> Serving<'p, 'a> {
         }
     }
 
+    /// Fills in the backend's endpoints, and the controllers whose replacements become endpoints.
     fn back(&self, backend: &mut Backend<'a>, route: &PodRoute<'a>) {
         if let Err(missing) =
             self.evicted.snapshot.pods.covered(&Scope::Namespace(backend.namespace.clone()))
@@ -216,8 +217,8 @@ impl<'p, 'a> Serving<'p, 'a> {
         {
             match self.evicted.leaving(pod) {
                 Some(candidate) => backend.candidates.push(candidate),
-                // Nobody answers on a silent node, though its pods are Ready until the node
-                // controller says otherwise.
+                // Pods on an unreachable node do not serve, although they stay Ready until the node
+                // controller updates them.
                 None if !self.evicted.before.node_answers(pod) => {}
                 None => backend.others.push(pod.node().unwrap_or_default()),
             }
@@ -249,7 +250,7 @@ impl<'p, 'a> Serving<'p, 'a> {
                 .map(|candidate| candidate.pod)
                 .filter(here)
                 .collect();
-            // Only information hangs on a plain Service: not reading it changes no verdict.
+            // Ordinary Services only produce informational findings, so unread ones are no gap.
             let Ok(services) = self.evicted.snapshot.services.in_namespace(namespace) else {
                 continue;
             };

@@ -1,4 +1,4 @@
-//! What the scheduler does in a play: which pod it tries next, and the node that it picks.
+//! The scheduler's part in a simulation run: which pod it tries next, and which node it picks.
 
 use crate::cluster::ids::NodeId;
 use crate::document::gap::{Class, Gap};
@@ -11,13 +11,12 @@ use crate::simulation::state::{Progress, Retry, State};
 
 use super::Play;
 
-/// Above this many nodes the scheduler scores a part of those that take a pod
+/// The number of feasible nodes above which the scheduler scores only a sample
 /// (`pkg/scheduler/schedule_one.go`, numFeasibleNodesToFind).
 const SCORED: usize = 100;
 
 impl<'a> Play<'_, 'a, '_> {
-    /// Lets the scheduler try each pod that waits for a node; whether one found one, or others make
-    /// room for it.
+    /// Tries to schedule each Pending pod. Returns whether any was placed or started a preemption.
     pub(super) fn schedule(&mut self, state: &mut State<'a>) -> bool {
         let mut waiting: Vec<ReplacementId> =
             state.replacements.ids().filter(|index| self.is_tried(state, *index)).collect();
@@ -25,8 +24,8 @@ impl<'a> Play<'_, 'a, '_> {
         while !waiting.is_empty() {
             let next = self.next(state, &waiting);
             let index = waiting.remove(next);
-            // Those that make room for one may be others that wait no more, and one may show that
-            // others are not tried again.
+            // Check again, because an earlier attempt may have preempted other pods or decided that
+            // this one is not retried.
             if self.is_tried(state, index) {
                 any |= self.place(state, index);
             }
@@ -41,12 +40,13 @@ impl<'a> Play<'_, 'a, '_> {
             && state.admits_binding(self.model, replacement.controller)
     }
 
-    /// Who of those that wait comes first.
+    /// Chooses the pod to schedule next, as an index into `waiting`.
     fn next(&mut self, state: &State<'a>, waiting: &[ReplacementId]) -> usize {
         if self.plays.order_independent {
             return 0;
         }
-        // Those of one controller are alike, unless one was there before and keeps its own spec.
+        // Pods of one controller are interchangeable, except for those that were already Pending,
+        // which have their own spec.
         let mut seen = self.model.controllers.map(|_| false);
         let mut kinds: Vec<usize> = (0..waiting.len())
             .filter(|at| {
@@ -63,7 +63,7 @@ impl<'a> Play<'_, 'a, '_> {
         kinds[self.chooser.pick(kinds.len())]
     }
 
-    /// Puts a pod on a node that takes it, or lets others make room for it; whether either helped.
+    /// Binds a pod to a feasible node, or preempts others for it. Returns whether either succeeded.
     fn place(&mut self, state: &mut State<'a>, index: ReplacementId) -> bool {
         let Some(incoming) = state.incoming(self.model, index) else {
             return false;
@@ -81,7 +81,7 @@ impl<'a> Play<'_, 'a, '_> {
             return false;
         }
         if state.replacements[index].retry == Retry::Tried && self.chooser.either() {
-            // Nothing makes the scheduler try again what it tried before.
+            // No event requeues the pods that the scheduler has already tried.
             for replacement in state
                 .replacements
                 .iter_mut()
@@ -94,8 +94,8 @@ impl<'a> Play<'_, 'a, '_> {
         let node = self.node_for(state, index, &incoming, &nodes);
         let mut alike = self.alike(state, index, &nodes, node);
         if self.plays.order_independent {
-            // Others may leave it a place that they took here, and an earlier one of its kind may
-            // be where this one is.
+            // This run represents all orders. In another order the pod could get a node that others
+            // filled here, or swap nodes with an earlier pod of its controller.
             let at_first =
                 self.plays.taking_at_first(state.replacements[index].controller, &incoming);
             alike.add(&self.alike(state, index, at_first, node));
@@ -112,8 +112,8 @@ impl<'a> Play<'_, 'a, '_> {
         true
     }
 
-    /// The nodes on which it comes to the same as on this one: where it runs alike, and which are
-    /// drained alike.
+    /// Returns the subset of `nodes` that is equivalent to `node`: the pod runs there equally well,
+    /// and they are drained at the same time or not at all.
     fn alike(
         &self,
         state: &State<'a>,
@@ -122,14 +122,14 @@ impl<'a> Play<'_, 'a, '_> {
         node: NodeId,
     ) -> NodeSet {
         let Plays { drained, later, .. } = self.plays;
-        // Each of those has a turn of its own.
+        // Nodes of later drains are drained at different times, so no two are equivalent.
         let turn = if later.contains(node) { &NodeSet::from_iter([node]) } else { later };
         let marks =
             [&state.crashing(self.model, index, nodes), drained, state.placement.ready(), turn];
         marks.into_iter().fold(nodes.clone(), |alike, mark| alike.as_in(node, mark))
     }
 
-    /// Whether a pod may not run on the node that it was put on, where `nodes` take it.
+    /// Returns whether the pod might fail to run on `node`, given that `nodes` were feasible.
     fn may_not_run(
         &self,
         state: &State<'a>,
@@ -145,7 +145,7 @@ impl<'a> Play<'_, 'a, '_> {
             .any(|obstacle| !obstacle.only_choice || nodes.split(&obstacle.nodes).0.is_empty())
     }
 
-    /// The node that a pod is put on.
+    /// Picks the node for a pod from the feasible `nodes`.
     fn node_for(
         &mut self,
         state: &State<'a>,
@@ -160,7 +160,8 @@ impl<'a> Play<'_, 'a, '_> {
         if !self.plays.order_independent {
             return self.chosen(state, index, incoming, nodes);
         }
-        // To this drain it makes no difference, and so there are no other ways to play.
+        // The choice only affects later drains. Use a separate random chooser, so that it adds no
+        // paths to the enumeration.
         let drain: usize = self.model.nodes.iter().copied().map(usize::from).sum();
         let chance = Chooser::drawn(seed(drain + (usize::from(index) << 32)));
         let open = std::mem::replace(self.chooser, chance);
@@ -169,7 +170,7 @@ impl<'a> Play<'_, 'a, '_> {
         node
     }
 
-    /// The node that a pod is put on by the strategy of the play.
+    /// Picks a node according to the run's strategy.
     fn chosen(
         &mut self,
         state: &State<'a>,
@@ -223,7 +224,7 @@ impl<'a> Play<'_, 'a, '_> {
         }
     }
 
-    /// The nodes that the scheduler scores best, or up to so many points below.
+    /// Returns the nodes that score within `leeway` points of the best.
     fn best(
         &mut self,
         state: &State<'a>,
@@ -239,15 +240,16 @@ impl<'a> Play<'_, 'a, '_> {
         meant(&some, &scores, |score| score + leeway >= best)
     }
 
-    /// The drained nodes or the others, where both take a pod: how a drained one scores depends on
-    /// how many of its pods are gone by then.
+    /// Chooses between the drained and the other feasible nodes. Scores cannot decide this, because
+    /// a drained node's score depends on how many of its pods are gone by then.
     fn drained_or_not(&mut self, nodes: &NodeSet) -> NodeSet {
         let (elsewhere, drained) = nodes.split(&self.plays.drained);
         let back = elsewhere.is_empty() || !drained.is_empty() && self.chooser.either();
         if back { drained } else { elsewhere }
     }
 
-    /// The part of the nodes that take a pod which the scheduler looks at, from where it left off.
+    /// Returns the feasible nodes that the scheduler scores. In a large cluster it takes a window
+    /// that starts where its last search ended, which is unknown here.
     fn sample(&mut self, nodes: &NodeSet, size: usize) -> Vec<NodeId> {
         let share = (50usize.saturating_sub(size / 125)).max(5);
         let most = (size * share / 100).max(SCORED);
@@ -277,7 +279,8 @@ impl<'a> Play<'_, 'a, '_> {
         self.plays.preferences(controller, incoming).scores(&state.placement, nodes, &since)
     }
 
-    /// Where it does not run, comes back to a drained node, or is drained next.
+    /// Picks the worst node for the pod. In order of preference, that is a node where it does not
+    /// run, a drained node, or a node that is drained next.
     fn worst_for_itself(
         &mut self,
         state: &State<'a>,
@@ -299,7 +302,7 @@ impl<'a> Play<'_, 'a, '_> {
         some[self.chooser.pick(some.len())]
     }
 
-    /// Nodes that take the pod; what could not be decided is noted.
+    /// Returns the feasible nodes for a pod, and records gaps for undecidable filters.
     fn feasible(
         &self,
         state: &State<'a>,
@@ -308,7 +311,7 @@ impl<'a> Play<'_, 'a, '_> {
     ) -> NodeSet {
         let replacement = &state.replacements[index];
         let decisions = match replacement.waiting {
-            // One that was there before has its own spec.
+            // A pod that was already Pending has its own spec, so the cache does not apply.
             Some(_) => scheduling::taking(&state.placement, &Prepared::new(incoming)),
             None => self.plays.taking(&state.placement, replacement.controller, incoming),
         };
@@ -334,7 +337,8 @@ impl<'a> Play<'_, 'a, '_> {
         State::taking(self.model, &decisions)
     }
 
-    /// Whether a pod that was there before has no node, though one takes it by all that was read.
+    /// Returns whether the pod was already unschedulable although the snapshot shows a node that
+    /// fits. Records a gap if so.
     fn is_unexplained(&self, state: &State<'a>, index: ReplacementId) -> bool {
         let Some(waiting) = state.replacements[index].waiting else { return false };
         let (namespace, name) = self.model.waiting[waiting].pod.key();
@@ -357,7 +361,8 @@ impl<'a> Play<'_, 'a, '_> {
         true
     }
 
-    /// Whether pods that were Pending before may keep a pod from these nodes.
+    /// Returns whether pods that were already Pending could keep this pod off `nodes`. Records a
+    /// gap if so.
     fn contested(
         &self,
         state: &State<'a>,
@@ -387,7 +392,7 @@ impl<'a> Play<'_, 'a, '_> {
     }
 }
 
-/// The nodes whose score is meant.
+/// Returns the nodes whose score satisfies the predicate.
 fn meant(nodes: &[NodeId], scores: &[i64], meant: impl Fn(i64) -> bool) -> Vec<NodeId> {
     let scored = nodes.iter().zip(scores);
     scored.filter(|(_, score)| meant(**score)).map(|(node, _)| *node).collect()

@@ -1,8 +1,8 @@
 //! Evictions and deletions that may reach the API server while their webhook has no ready endpoint.
 //!
-//! kubectl throttles its requests, so the webhook's last pod may stop before all others are sent.
-//! It does not wait for that pod's replacement either, before it retries or takes the next node
-//! (`k8s.io/kubectl/pkg/drain/drain.go`, evictPods and deletePods).
+//! kubectl throttles its requests, so the webhook's last pod may stop before all other requests are
+//! sent. kubectl also does not wait for that pod's replacement before it retries or moves to the
+//! next node (`k8s.io/kubectl/pkg/drain/drain.go`, evictPods and deletePods).
 
 use crate::document::gap::Class;
 use crate::simulation::ids::{BackendId, CandidateId};
@@ -12,7 +12,7 @@ use crate::simulation::state::State;
 use super::{Play, Removals};
 
 impl<'a> Play<'_, 'a, '_> {
-    /// Lets all removals fail that may come too late, or none of them.
+    /// Chooses whether the removals that may miss their webhook all fail or all succeed.
     pub(super) fn reject_late(&mut self, state: &State<'a>, removals: &mut Removals) {
         let (late, in_time): (Vec<_>, Vec<_>) = removals
             .accepted
@@ -22,7 +22,7 @@ impl<'a> Play<'_, 'a, '_> {
             return;
         }
         if self.model.flags.disable_eviction {
-            // The first error ends plain deletions.
+            // kubectl stops plain deletes at the first error.
             removals.accepted.retain(|pod| *pod < late[0]);
             removals.failed = vec![late[0]];
         } else {
@@ -43,10 +43,10 @@ impl<'a> Play<'_, 'a, '_> {
             })
     }
 
-    /// How many endpoints of a backend may have stopped in this round before a pod is removed.
+    /// Returns how many of a backend's endpoints may stop in this round before `pod` is removed.
     fn stopped_before(&self, pod: CandidateId, backend: BackendId, round: &[CandidateId]) -> i64 {
         let model = self.model;
-        // Deletions are sent in the order of the list, evictions in any.
+        // Deletes are sent in list order. Evictions are concurrent, so they arrive in any order.
         let in_order = model.flags.disable_eviction;
         let earlier = |other: &&CandidateId| if in_order { **other < pod } else { **other != pod };
         let endpoints = model.backends[backend].candidates.iter().filter(earlier);

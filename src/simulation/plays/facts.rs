@@ -1,4 +1,4 @@
-//! What a play shows. Plays by chance go on until they show no new fact.
+//! Summarizes a run as a set of facts. Sampling stops when runs no longer add new ones.
 
 use crate::document::outcome::DrainOutcome;
 use crate::simulation::ids::{BackendId, CandidateId, ControllerId, WorkloadId};
@@ -7,22 +7,22 @@ use crate::simulation::state::{Low, Progress, State};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Fact {
-    /// How the drain of the node with this turn ends.
+    /// The outcome for the node at this position in the drain order.
     Outcome(usize, DrainOutcome),
     NotCreated(ControllerId),
     Gated(ControllerId),
     Pending(ControllerId),
     Crashes(ControllerId),
-    /// How many replacements do not run.
+    /// The number of replacements that do not run.
     NotRunning(usize),
     Workload(WorkloadId, Down),
     Backend(BackendId, Down),
-    /// Whether a pod stays. The pods of one controller are alike.
+    /// Whether a pod of this controller stays. Pods of one controller are interchangeable.
     Stays(ControllerId, bool),
     UnmanagedStays(CandidateId, bool),
 }
 
-/// Whether nothing is Ready at some moment: with the luckiest timing, and with the unluckiest.
+/// Whether the Ready count drops to zero, with the best and with the worst timing.
 type Down = (bool, bool);
 
 fn down(low: &Low) -> Down {

@@ -1,4 +1,5 @@
-//! Small clusters by chance, each drained in every way that there is.
+//! Property tests that compare sampling and the order-independence check with full enumeration on
+//! small random clusters.
 
 use std::collections::BTreeSet;
 
@@ -15,12 +16,12 @@ use super::*;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::testing::snapshot;
 
-/// More ways than this are not gone one by one.
+/// Maximum number of paths that the test enumerates.
 const WAYS: usize = 3000;
 
 const ZONE: &str = "topology.kubernetes.io/zone";
 
-/// How the pods of a workload keep apart.
+/// The constraint that keeps a workload's pods apart.
 #[derive(Clone, Copy, Debug)]
 enum Apart {
     No,
@@ -49,7 +50,7 @@ fn workload() -> impl proptest::strategy::Strategy<Value = Workload> {
         .prop_map(|(on, cpu, apart, guarded)| Workload { on, cpu, apart, guarded })
 }
 
-/// The cluster; `pending` has what pods request that wait for a node.
+/// Renders the cluster as YAML. `pending` holds the CPU request of each Pending pod.
 fn yaml(nodes: &[u32], workloads: &[Workload], pending: &[u32]) -> String {
     let mut objects: Vec<String> = Vec::new();
     for (index, free) in nodes.iter().enumerate() {
@@ -142,7 +143,7 @@ fn check(nodes: &[u32], workloads: &[Workload], pending: &[u32]) -> Result<(), T
     );
     let mut plays = Plays::new(&model);
     if plays.order_independent {
-        // One play is said to stand for all, wherever replacements land.
+        // One scheduling order must produce the same facts as every possible placement.
         let one = told(&model, &plays.listed(Strategy::Scored(0), WAYS).unwrap());
         plays.order_independent = false;
         plays.pending_rivals = pending::pending_rivals(&model);
@@ -159,7 +160,7 @@ fn check(nodes: &[u32], workloads: &[Workload], pending: &[u32]) -> Result<(), T
     let mut drawn = plays.drawn();
     drawn.extend(plays.unusual());
     let drawn = all(&told(&model, &drawn));
-    // How many find no room in all is a number of which chance may miss the last one.
+    // Sampling may miss an extreme value of the total number of unschedulable pods.
     let missed: Vec<_> =
         listed.difference(&drawn).filter(|fact| !matches!(fact, Fact::NotRunning(_))).collect();
     prop_assert!(missed.is_empty(), "{missed:?} of {listed:?}");

@@ -1,4 +1,4 @@
-//! How many pods are Ready, and what the budgets allow by it.
+//! Counts Ready pods and endpoints, and recomputes what each PDB allows.
 
 use crate::document::gap::Class;
 use crate::kubernetes::disruption::Counted;
@@ -27,8 +27,8 @@ impl<'a> State<'a> {
         )
     }
 
-    /// Ready pods of each workload: with every replacement, and with only those that surely were
-    /// Ready in time.
+    /// Returns two Ready counts per workload: one with all Ready replacements, and one with only
+    /// those that were certainly Ready in time.
     pub(super) fn ready_by_workload(&self, model: &Model<'a>) -> List<WorkloadId, (i64, i64)> {
         let mut ready =
             model.workloads.map(|workload| (workload.ready_staying, workload.ready_staying));
@@ -51,7 +51,8 @@ impl<'a> State<'a> {
         ready
     }
 
-    /// Endpoints of a backend.
+    /// Returns the number of endpoints of a backend. With `only_sure`, replacements count only if
+    /// they were certainly Ready in time.
     pub fn endpoints(&self, model: &Model<'a>, backend: BackendId, only_sure: bool) -> i64 {
         let entry = &model.backends[backend];
         let here = entry.candidates.iter().filter(|candidate| self.stands(**candidate)).count();
@@ -61,7 +62,7 @@ impl<'a> State<'a> {
             })
     }
 
-    /// Computes the budgets anew, as the disruption controller does.
+    /// Recomputes the status of each PDB, as the disruption controller does.
     pub fn refill(&mut self, model: &Model<'a>) {
         let mut by_controller: List<ControllerId, Vec<&Replacement>> =
             model.controllers.map(|_| Vec::new());
@@ -83,20 +84,20 @@ impl<'a> State<'a> {
         self.allowances = allowances.collect();
     }
 
-    /// Whether a budget without replacements counts the same pods as before the drain.
+    /// Returns whether a PDB without replacements still counts the same pods as before the drain.
     fn untouched(&self, model: &Model<'a>, budget: &Budget<'a>) -> bool {
         model.waiting.is_empty()
             && budget.candidates.iter().all(|candidate| self.stands(*candidate))
     }
 
-    /// Whether a pod that is under this budget alone has been evicted.
+    /// Returns whether a pod that only this PDB selects has been evicted.
     pub(super) fn moved(&self, model: &Model<'a>, budget: BudgetId) -> bool {
         model.budgets[budget].candidates.iter().any(|candidate| {
             model.candidates[*candidate].budgets.len() == 1 && !self.fates[*candidate].stands()
         })
     }
 
-    /// What a budget allows that was not read, or whose status cannot be computed again here.
+    /// Estimates the allowance of a PDB that was not read, or whose status cannot be recomputed.
     fn allowance_without_status(
         &self,
         model: &Model<'a>,
@@ -110,7 +111,7 @@ impl<'a> State<'a> {
             .filter(|replacement| replacement.replaces.is_some() && self.ready(model, replacement));
         let back = count(back.count());
         if budget.unread {
-            // One pod may be missing at a time, or none ever.
+            // Depending on the assumption, allow one missing pod at a time or none at all.
             let allowed = i64::from(model.assume.one_at_a_time() && missing <= back);
             return Allowance { allowed, ..Allowance::default() };
         }
@@ -119,7 +120,7 @@ impl<'a> State<'a> {
         Allowance { allowed: allowed.clamp(0, budget.first.allowed.max(0)), ..budget.first }
     }
 
-    /// What a budget allows, under which these replacements are.
+    /// Computes a PDB's allowance, given the replacements that it selects.
     fn allowance(
         &self,
         model: &Model<'a>,
@@ -130,7 +131,7 @@ impl<'a> State<'a> {
         if budget.unread || budget.fixed.is_some() {
             return self.allowance_without_status(model, budget, replacements);
         }
-        // Nobody looks at it again before a pod changes that is under it alone.
+        // The controller may not resync this PDB until a pod changes that only it selects.
         if budget.neglected && !budget.first.stale && !self.moved(model, index) {
             return budget.first;
         }
@@ -143,8 +144,8 @@ impl<'a> State<'a> {
                 PodFate::Here | PodFate::Failed(_) => pods.push(pod),
             }
         }
-        // Who was about to be deleted counts again two minutes later, if it is still there
-        // (`buildDisruptedPodMap`).
+        // A pod in `status.disruptedPods` counts as healthy again after two minutes if it has not
+        // been deleted (`buildDisruptedPodMap`).
         for pod in &mut pods {
             match self.others_act {
                 true => pod.healthy |= budget.starting.contains(&pod.name),
@@ -169,7 +170,7 @@ impl<'a> State<'a> {
         model.computed(budget, &pods)
     }
 
-    /// Records how low things are now.
+    /// Updates the minimum Ready and endpoint counts with the current ones.
     pub fn note_lows(&mut self, model: &Model<'a>) {
         // Between drains that run in parallel, only a PDB gives a replacement time to become Ready.
         let at_best = |all, sure| if model.flags.in_parallel { sure } else { all };

@@ -1,4 +1,8 @@
-//! The overlay over the snapshot: who is gone, who waits, who landed, what budgets have left.
+//! The mutable state of a simulation run, as an overlay on the immutable snapshot.
+//!
+//! [`State`] tracks the fate of each candidate, the progress of each replacement and the allowance
+//! of each PDB. `owners` creates replacements, `serving` decides which webhooks and controllers are
+//! available, and `counts` derives Ready counts and PDB statuses.
 
 mod counts;
 mod owners;
@@ -22,21 +26,21 @@ use super::ids::{
 };
 use super::model::{DeletionBlocker, Model};
 
-/// What became of a pod on a drained node. The number is the round, from 1.
+/// The state of a candidate pod. The number is the round of its removal, starting at 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PodFate {
-    /// As before.
+    /// The pod has not been removed.
     Here,
-    /// Its eviction was accepted, and it has not ended.
+    /// The eviction was accepted, but the pod still exists.
     Terminating(u32),
-    /// It is gone.
+    /// The pod has been deleted.
     Gone(u32),
-    /// Its eviction ended with an error.
+    /// The eviction failed with an error.
     Failed(u32),
 }
 
 impl PodFate {
-    /// The round in which its removal was asked for.
+    /// Returns the round in which the removal was accepted or failed.
     pub fn round(self) -> Option<u32> {
         match self {
             Self::Here => None,
@@ -48,164 +52,160 @@ impl PodFate {
         matches!(self, Self::Terminating(_))
     }
 
-    /// Whether the pod still works: neither ending nor gone.
+    /// Returns whether the pod is still in place, neither terminating nor deleted.
     pub fn stands(self) -> bool {
         matches!(self, Self::Here | Self::Failed(_))
     }
 }
 
-/// How far a replacement has come.
+/// The lifecycle stage of a replacement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Progress {
-    /// Its creation is refused, for now or for good.
+    /// The creation is blocked, temporarily or permanently.
     NotCreated,
-    /// A gate holds it.
+    /// A scheduling gate holds the pod back.
     Gated,
-    /// It has no node.
+    /// The pod is waiting for a node.
     Pending,
-    /// It waits for pods of a lower priority to make room for it.
+    /// The pod is waiting for its preemption victims to terminate.
     Nominated {
-        /// The node, as an index of the placement.
+        /// The nominated node.
         node: NodeId,
     },
-    /// It has a node, and runs there or not.
+    /// The pod is bound to a node, where it may or may not run.
     Placed {
-        /// The node, as an index of the placement.
+        /// The node that the pod is bound to.
         node: NodeId,
-        /// Whether a port that it binds is taken there, or the node does not keep it.
+        /// Whether the pod fails there, because of a port conflict or another obstacle.
         crashes: bool,
     },
 }
 
 impl Progress {
-    /// Whether it has no node yet.
+    /// Returns whether the pod is Pending or nominated.
     pub fn waits(self) -> bool {
         matches!(self, Self::Pending | Self::Nominated { .. })
     }
 
-    /// Whether it takes up room on a node.
+    /// Returns whether the pod reserves capacity on a node.
     pub fn occupies_node(self) -> bool {
         matches!(self, Self::Placed { .. } | Self::Nominated { .. })
     }
 }
 
-/// Who was preempted.
+/// A pod that was preempted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Preempted {
-    /// A candidate.
     Candidate(CandidateId),
-    /// A replacement, of a controller; another one waits in its place.
+    /// A replacement of this controller. Another one is Pending in its place.
     Replacement(ControllerId),
 }
 
-/// Who is to be preempted.
+/// A pod that is selected for preemption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Victim {
-    /// A candidate.
     Candidate(CandidateId),
-    /// A replacement.
     Replacement(ReplacementId),
 }
 
-/// A replacement, or a pod that was waiting for a node before.
+/// A pod that the simulation schedules: a replacement, or a pod that was already Pending.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Replacement {
     pub controller: ControllerId,
     pub replaces: Option<CandidateId>,
-    /// The pod that was waiting before.
+    /// The original pod, if it was already Pending before the drain.
     pub waiting: Option<WaitingId>,
-    /// How far it has come.
     pub progress: Progress,
-    /// The nodes that it may be on, where the choice makes no difference later.
+    /// The equivalent nodes that the pod could be on without changing the rest of the run.
     pub nodes: NodeSet,
-    /// Whether it was certainly Ready when the latest round began.
+    /// Whether the pod was certainly Ready when the latest round began.
     pub sure: bool,
-    /// Whether the kubelet could write its status.
+    /// Whether the kubelet was able to update the pod's status.
     pub reported: bool,
-    /// Whether it could be written among the endpoints of its Services.
+    /// Whether the pod was added to the endpoints of its Services.
     pub published: bool,
-    /// Whether the scheduler tries it again.
+    /// When the scheduler retries the pod.
     pub retry: Retry,
 }
 
-/// When the scheduler tries a pod again that found no node
-/// (`pkg/scheduler/backend/queue/scheduling_queue.go`): at an event by which a filter that refused
-/// it may let it pass, else after five minutes (flushUnschedulablePodsLeftover).
+/// The retry state of an unschedulable pod (`pkg/scheduler/backend/queue/scheduling_queue.go`). The
+/// scheduler retries it on an event that a rejecting filter registered for, and otherwise after
+/// five minutes (flushUnschedulablePodsLeftover).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Retry {
-    /// At once when something changes.
+    /// The pod is retried on the next change.
     #[default]
     AtOnce,
-    /// It was tried while pods that are going were still there, and that they go is no event for
-    /// it.
+    /// The pod was tried while terminating pods were still present, and their deletion does not
+    /// requeue it.
     Tried,
-    /// So it waits, for up to five minutes.
+    /// The pod waits for the periodic retry, for up to five minutes.
     Waits,
 }
 
-/// The lowest count over time: with every replacement Ready in time, and with only those that
-/// surely were.
+/// The minimum of a Ready or endpoint count over a run, under the best and the worst timing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Low {
-    /// Not below this on the luckiest timing.
+    /// The minimum if every replacement is Ready in time. The count certainly drops this low.
     pub certain: i64,
-    /// As low as this on the unluckiest.
+    /// The minimum if replacements are Ready as late as possible.
     pub possible: i64,
 }
 
-/// How long a terminating backend still answers. Until a pod that is made meanwhile is Ready is not
-/// to be expected: it leaves the endpoints at once, and a container takes longer to start.
+/// How long a terminating backend keeps serving. It is not expected to last until a new pod is
+/// Ready, because it leaves the endpoints immediately and a container takes longer to start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TerminationGrace {
-    /// It does not.
+    /// The backend stops serving immediately.
     No,
-    /// When the other pods of its round end, and those that replace them are created.
+    /// The backend serves until the other pods of its round have ended and their replacements are
+    /// created.
     UntilCreated,
-    /// Until these have their nodes, too.
+    /// The backend serves until those replacements are also bound to nodes.
     UntilBound,
 }
 
-/// One moment of the drain.
+/// The simulated cluster at one point in a run.
 #[derive(Clone, Debug)]
 pub struct State<'a> {
-    /// Who is on which node.
+    /// The pods on each node.
     pub placement: Placement<'a>,
-    /// Whose turn it is.
+    /// The position of the current node in the drain order.
     pub turn: usize,
-    /// Rounds done in this turn.
+    /// The number of eviction rounds on the current node so far.
     pub round: u32,
     pub fates: List<CandidateId, PodFate>,
     pub replacements: List<ReplacementId, Replacement>,
     pub allowances: List<BudgetId, Allowance>,
-    /// Lowest number of Ready pods of each workload.
+    /// The minimum number of Ready pods of each workload.
     pub workload_lows: List<WorkloadId, Low>,
-    /// Lowest number of endpoints of each backend.
+    /// The minimum number of endpoints of each backend.
     pub backend_lows: List<BackendId, Low>,
-    /// How each node ended so far.
+    /// The outcome for each node that has been drained so far.
     pub ended: Vec<DrainOutcome>,
-    /// Whether what others may do without us knowing is done: unfamiliar finalizers removed, pods
-    /// that somebody was about to delete left alone.
+    /// Whether unknown third parties behave favorably: unknown finalizers are removed, and pods
+    /// that were marked for disruption are not deleted.
     pub others_act: bool,
-    /// How long a terminating backend still answers.
+    /// How long a terminating backend keeps serving.
     pub termination_grace: TerminationGrace,
-    /// The controllers under quotas, in the order in which their replacements are made.
+    /// The controllers that are subject to quotas, in the order in which they create replacements.
     pub order: Vec<ControllerId>,
-    /// Whether replacements were put where the scheduler's scores would not have them.
+    /// Whether the run ignored the scheduler's scores.
     pub unusual: bool,
-    /// Whose replacements preempted whom.
+    /// Each preempting controller with its victim.
     pub preempted: BTreeSet<(ControllerId, Preempted)>,
-    /// Whether operators' webhooks refuse evictions for good, as they do unless they are old, or
-    /// set otherwise.
+    /// Whether operators' webhooks reject evictions permanently. They do unless the operator is old
+    /// or configured otherwise.
     pub operators_deny: bool,
-    /// Whether webhooks that judge evictions refuse them.
+    /// Whether webhooks that validate evictions reject them.
     pub judges_refuse: bool,
-    /// Whether pods do not become Ready that are made by a template that no pod has run.
+    /// Whether pods of a template that has never run fail to become Ready.
     pub new_templates_fail: bool,
-    /// Candidates that went though their eviction was refused, as their operator made room.
+    /// Candidates whose eviction was rejected at first, but whose operator then unblocked them.
     pub unblocked_by_operator: BTreeSet<CandidateId>,
 }
 
-/// The placement follows from the rest.
+/// Ignores the placement, which is derived from the other fields.
 impl PartialEq for State<'_> {
     fn eq(&self, other: &Self) -> bool {
         let Self {
@@ -249,14 +249,14 @@ impl PartialEq for State<'_> {
 }
 
 impl<'a> State<'a> {
-    /// How many of the pods that waited for a node, or were made, have one.
+    /// Returns the number of replacements and previously Pending pods that are bound to a node.
     pub fn placed(&self) -> usize {
         let has_node =
             |replacement: &&Replacement| matches!(replacement.progress, Progress::Placed { .. });
         self.replacements.iter().filter(has_node).count()
     }
 
-    /// The moment before the drain, with the cordons in place.
+    /// Builds the state at the start of the drain, with the nodes cordoned.
     pub fn new(model: &Model<'a>, others_act: bool, termination_grace: TerminationGrace) -> Self {
         let low = |count| Low { certain: count, possible: count };
         let mut state = Self {
@@ -297,7 +297,7 @@ impl<'a> State<'a> {
             unblocked_by_operator: BTreeSet::new(),
         };
         for (turn, cordon) in model.cordons.iter().enumerate() {
-            // kubectl only prints that a cordon failed.
+            // kubectl prints a failed cordon but continues to drain.
             if !state.admits(model, cordon) {
                 state.placement.uncordon(model.nodes[turn]);
             }
@@ -306,17 +306,17 @@ impl<'a> State<'a> {
         state
     }
 
-    /// Whether the next pods of a controller become Ready where they run.
+    /// Returns whether a controller's new pods become Ready once they run.
     pub fn becomes_ready(&self, model: &Model<'a>, controller: ControllerId) -> bool {
         let controller = &model.controllers[controller];
         controller.becomes_ready && !(self.new_templates_fail && controller.untried)
     }
 
-    /// Whether a replacement is Ready, once it had the time.
+    /// Returns whether a replacement is Ready, given enough time.
     pub fn ready(&self, model: &Model<'a>, replacement: &Replacement) -> bool {
         match replacement.progress {
             Progress::Placed { node, crashes: false } => {
-                // On a node whose kubelet does not answer nothing starts.
+                // Nothing starts on a node whose kubelet is unreachable.
                 self.placement.node(node).node().ready()
                     && replacement.reported
                     && self.becomes_ready(model, replacement.controller)
@@ -326,8 +326,8 @@ impl<'a> State<'a> {
         }
     }
 
-    /// Lets kubelets write the status of what runs, and the endpoint controller that it answers,
-    /// where no webhook refuses that; whether any was written.
+    /// Applies the pod status and EndpointSlice updates of placed replacements, unless a webhook
+    /// rejects them. Returns whether anything changed.
     pub fn report(&mut self, model: &Model<'a>) -> bool {
         let mut any = false;
         let reportable = self.replacements.ids_where(|replacement| {
@@ -351,8 +351,7 @@ impl<'a> State<'a> {
         any
     }
 
-    /// Whether a volume of a replacement is still attached to another node, where another pod uses
-    /// it too.
+    /// Returns whether one of a replacement's single-node volumes is still in use on another node.
     fn waits_for_volume(&self, model: &Model<'a>, controller: ControllerId, node: NodeId) -> bool {
         let entry = &model.controllers[controller];
         let namespace = entry.template.map_or("", |template| template.namespace);
@@ -364,7 +363,8 @@ impl<'a> State<'a> {
         })
     }
 
-    /// Whether a pod still counts on its node: not once it has ended, though its object may stay.
+    /// Returns whether a candidate still uses capacity on its node. It stops once its containers
+    /// have ended, even if the object remains.
     fn occupies(&self, model: &Model<'a>, candidate: CandidateId) -> bool {
         let entry = &model.candidates[candidate];
         let meta = &entry.pod.metadata;
@@ -372,8 +372,8 @@ impl<'a> State<'a> {
         occupants.any(|occupant| occupant.name == meta.name && occupant.namespace == meta.namespace)
     }
 
-    /// Whether the containers of a pod that is told to end do so and the kubelet says it, whatever
-    /// then keeps its object.
+    /// Returns whether a terminating pod's containers stop and the kubelet reports it, regardless
+    /// of finalizers.
     fn ends(&self, model: &Model<'a>, candidate: CandidateId) -> bool {
         model.candidates[candidate].deletion_blockers.iter().all(|blocker| match blocker {
             DeletionBlocker::JobTracking
@@ -386,23 +386,24 @@ impl<'a> State<'a> {
         })
     }
 
-    /// Whether something holds a terminating pod.
+    /// Returns whether any deletion blocker still holds a terminating pod.
     fn is_held(&self, model: &Model<'a>, candidate: CandidateId) -> bool {
         let mut deletion_blockers = model.candidates[candidate].deletion_blockers.iter();
         deletion_blockers.any(|blocker| !self.lets_go(model, candidate, blocker))
     }
 
-    /// Lets terminating pods go that nothing holds any more, and takes those that have ended off
-    /// their nodes; whether there were any.
+    /// Deletes terminating pods that are no longer blocked, and frees the capacity of those that
+    /// have ended. Returns whether anything changed.
     pub fn release(&mut self, model: &Model<'a>) -> bool {
-        // What still answers while it ends answers for all that end with it.
+        // Evaluate all pods before deleting any, because a terminating backend serves every pod
+        // that terminates along with it.
         let ending = self.fates.with_ids().filter_map(|(index, fate)| match fate {
             PodFate::Terminating(round) => Some((index, *round)),
             _ => None,
         });
         let (held, mut going): (Vec<_>, Vec<_>) =
             ending.partition(|(index, _)| self.is_held(model, *index));
-        // And for what is created once these are gone.
+        // Delete webhook backends last, so that they also admit the replacements of the others.
         let answers = |index: CandidateId| {
             model.hooks.ids().any(|hook| answering(model, hook).contains(&index))
         };
@@ -426,7 +427,7 @@ impl<'a> State<'a> {
         any || room
     }
 
-    /// Puts pods where others have made room for them; whether there were any.
+    /// Binds nominated pods whose victims are gone. Returns whether there were any.
     fn take_room(&mut self, model: &Model<'a>) -> bool {
         let mut any = false;
         for index in self.replacements.ids() {
@@ -452,8 +453,8 @@ impl<'a> State<'a> {
         any
     }
 
-    /// Makes a pod wait on a node for the end of others; those that are replacements themselves
-    /// wait for another node.
+    /// Nominates a pod for `node` and terminates its victims. Victims that are replacements go back
+    /// to Pending.
     pub fn preempt(
         &mut self,
         model: &Model<'a>,
@@ -495,7 +496,7 @@ impl<'a> State<'a> {
         self.note_lows(model);
     }
 
-    /// Ends a pod whose removal was accepted in this round.
+    /// Starts terminating a pod whose removal was accepted in this round.
     pub fn evict(&mut self, model: &Model<'a>, candidate: CandidateId) {
         self.fates[candidate] = PodFate::Terminating(self.round);
         let entry = &model.candidates[candidate];
@@ -503,7 +504,7 @@ impl<'a> State<'a> {
         self.placement.terminate(entry.node, &meta.namespace, &meta.name);
     }
 
-    /// Puts a replacement on a node, one of those that it may be on.
+    /// Binds a replacement to `node`, and records `nodes` as the equivalent alternatives.
     pub fn bind(&mut self, model: &Model<'a>, index: ReplacementId, node: NodeId, nodes: NodeSet) {
         let crashes = self.crashes(model, index, node);
         if let Some(occupant) = self.occupant(model, index) {
@@ -518,7 +519,7 @@ impl<'a> State<'a> {
         self.replacements[index].progress = Progress::Placed { node, crashes };
         self.replacements[index].nodes = nodes;
         self.replacements[index].retry = Retry::AtOnce;
-        // A pod with a node is an event for those that want to be near it.
+        // Binding a pod requeues the pods that have affinity to it.
         for other in self.replacements.ids_where(|other| other.retry != Retry::AtOnce) {
             if let (Some(placed), Some(waits)) =
                 (self.occupant(model, index), self.occupant(model, other))
@@ -529,8 +530,8 @@ impl<'a> State<'a> {
         }
     }
 
-    /// Notes which pods that find no node are not tried again by the scheduler when those that are
-    /// ending are gone: no filter that refused them has their deletion among its events.
+    /// Marks the unschedulable pods that the scheduler will not requeue when the terminating pods
+    /// are deleted, because no filter that rejected them registers for that event.
     pub fn note_tries(&mut self, model: &Model<'a>) {
         if !self.fates.iter().any(|fate| fate.is_terminating()) {
             return;
@@ -558,8 +559,8 @@ impl<'a> State<'a> {
         }
     }
 
-    /// Whether a port that a replacement binds is taken on a node, or it certainly does not run
-    /// there for another reason.
+    /// Returns whether a replacement certainly fails on `node`, because of a port conflict or
+    /// another obstacle.
     pub fn crashes(&self, model: &Model<'a>, index: ReplacementId, node: NodeId) -> bool {
         let controller = &model.controllers[self.replacements[index].controller];
         controller.obstacle(node).is_some_and(|obstacle| obstacle.certain)
@@ -576,7 +577,7 @@ impl<'a> State<'a> {
             })
     }
 
-    /// The nodes on which it is so.
+    /// Returns the subset of `nodes` on which a replacement certainly fails.
     pub fn crashing(&self, model: &Model<'a>, index: ReplacementId, nodes: &NodeSet) -> NodeSet {
         let controller = &model.controllers[self.replacements[index].controller];
         match controller.ports.is_empty() && controller.obstacles.is_empty() {
@@ -585,13 +586,13 @@ impl<'a> State<'a> {
         }
     }
 
-    /// A replacement as the filters see it before it is placed.
+    /// Returns a replacement as the scheduler's filters see a pod to be scheduled.
     pub fn incoming(&self, model: &Model<'a>, index: ReplacementId) -> Option<Incoming<'a>> {
         let Occupant { namespace, labels, spec, .. } = self.occupant(model, index)?;
         Some(Incoming { namespace, labels, spec })
     }
 
-    /// A replacement as the filters see it once it is placed.
+    /// Returns a replacement as the scheduler's filters see a pod that is already on a node.
     pub fn occupant(&self, model: &Model<'a>, index: ReplacementId) -> Option<Occupant<'a>> {
         let replacement = &self.replacements[index];
         if let Some(waiting) = replacement.waiting {
@@ -618,7 +619,7 @@ impl<'a> State<'a> {
         })
     }
 
-    /// The nodes that take a pod, by what is assumed of what is not known.
+    /// Returns the feasible nodes, resolving unknown decisions by the current assumptions.
     pub fn taking(model: &Model<'a>, decisions: &Decisions) -> NodeSet {
         let mut taking = NodeSet::default();
         for (_, nodes) in decisions.iter().filter(|(decision, _)| Self::takes(model, decision)) {
@@ -627,7 +628,7 @@ impl<'a> State<'a> {
         taking
     }
 
-    /// Whether a node takes a pod, by what is assumed of what is not known.
+    /// Returns whether a decision means that the pod fits, under the current assumptions.
     pub fn takes(model: &Model<'a>, decision: &Decision) -> bool {
         match decision {
             Decision::Fits => true,

@@ -1,4 +1,4 @@
-//! What the owners of evicted pods do: replace them, in their order, or not.
+//! Simulates the controllers that replace evicted pods.
 
 use crate::cluster::objects::Pod;
 use crate::document::gap::Class;
@@ -11,7 +11,7 @@ use super::super::model::{Model, Rationed, count};
 use super::{PodFate, Progress, Replacement, Retry, State};
 
 impl<'a> State<'a> {
-    /// Creates the replacements that controllers create now; whether anything changed.
+    /// Creates the replacements that are due in this state. Returns whether anything changed.
     pub fn create(&mut self, model: &Model<'a>) -> bool {
         self.end_jobs(model);
         let mut any = false;
@@ -69,13 +69,13 @@ impl<'a> State<'a> {
         any
     }
 
-    /// Whether the API server refuses a new pod of a controller now.
+    /// Returns whether admission or a quota currently rejects a controller's new pod.
     pub fn creation_refused(&self, model: &Model<'a>, controller: ControllerId) -> bool {
         let creation = &model.controllers[controller].start.creation;
         !self.admits_at_once(model, creation) || self.over_quota(model, controller).is_some()
     }
 
-    /// Why a quota refuses a new pod of a controller now.
+    /// Returns the reason if a quota currently rejects a controller's new pod.
     pub fn over_quota(&self, model: &Model<'a>, controller: ControllerId) -> Option<String> {
         let mut quotas =
             model.quotas.iter().filter(|rationed| rationed.controllers.contains(&controller));
@@ -83,7 +83,7 @@ impl<'a> State<'a> {
         quotas.find_map(|rationed| rationed.quota.exceeded(&self.charged(model, rationed), charge))
     }
 
-    /// What was charged to a quota since it was read, and given back.
+    /// Returns the net change in a quota's usage since the snapshot.
     pub fn charged(&self, model: &Model<'a>, rationed: &Rationed<'a>) -> Charge {
         let mut since = Charge::none();
         for replacement in &self.replacements {
@@ -102,7 +102,7 @@ impl<'a> State<'a> {
         since
     }
 
-    /// The candidates of a controller that were lost.
+    /// Returns a controller's candidates that are terminating or deleted.
     pub(super) fn lost(
         &self,
         model: &Model<'a>,
@@ -112,18 +112,18 @@ impl<'a> State<'a> {
         members.filter(|index| !self.fates[*index].stands())
     }
 
-    /// Whether a Job has failed by what it lost.
+    /// Returns whether the controller is a Job that has failed because of its lost pods.
     pub(super) fn job_failed(&self, model: &Model<'a>, controller: ControllerId) -> bool {
         let Owner::Job(owner) = &model.controllers[controller].owner else { return false };
         let (judgement, _) = job::judgements(owner, !model.flags.disable_eviction);
-        // A pod that was terminating before was counted before.
+        // A pod that was already terminating has already been counted.
         let lost = self
             .lost(model, controller)
             .filter(|index| !model.candidates[*index].pod.metadata.terminating());
         job::fails(owner, judgement, count(lost.count()))
     }
 
-    /// Removes the pods of Jobs that failed.
+    /// Removes the replacements of failed Jobs.
     pub(super) fn end_jobs(&mut self, model: &Model<'a>) {
         let failed: List<ControllerId, bool> =
             model.controllers.ids().map(|controller| self.job_failed(model, controller)).collect();
@@ -140,8 +140,8 @@ impl<'a> State<'a> {
         }
     }
 
-    /// The next evicted pod that a controller replaces, by what is replaced already and how many it
-    /// made.
+    /// Returns the next lost pod that a controller replaces. `made` is the number of replacements
+    /// that it has created so far.
     fn next_to_replace(
         &self,
         model: &Model<'a>,
@@ -162,7 +162,7 @@ impl<'a> State<'a> {
             .lost(model, controller)
             .filter(|index| replica_set::active(model.candidates[*index].pod));
         match (&entry.owner, entry.wanted) {
-            // Each of its ordinals is wanted or not.
+            // A StatefulSet decides per ordinal instead of by replica count.
             (Owner::StatefulSet(_), _) | (_, None) => {}
             (_, Some(wanted)) if entry.active - count(gone.count()) + made >= wanted => {
                 return None;
@@ -179,7 +179,7 @@ impl<'a> State<'a> {
             })
     }
 
-    /// Whether the place of a lost pod is to be filled.
+    /// Returns whether the controller still wants a lost pod's ordinal or completion index.
     pub(super) fn wanted_again(
         &self,
         model: &Model<'a>,
@@ -197,7 +197,7 @@ impl<'a> State<'a> {
         }
     }
 
-    /// Whether every ordinal below that of a pod of a StatefulSet has a Ready pod.
+    /// Returns whether every lower ordinal of a StatefulSet pod has a Ready pod.
     pub fn in_order(
         &self,
         model: &Model<'a>,
@@ -213,7 +213,7 @@ impl<'a> State<'a> {
         else {
             return true;
         };
-        // Without the others nothing tells; that is a gap of its own.
+        // The other pods were not read, which is reported as a separate gap.
         if !workload.counted {
             return true;
         }

@@ -1,4 +1,4 @@
-//! Who answers webhooks, and what is refused where nobody does.
+//! Decides which webhooks and controllers are available, and which requests fail without them.
 
 use crate::document::gap::Class;
 
@@ -12,6 +12,7 @@ impl<'a> State<'a> {
         self.fates[candidate].stands()
     }
 
+    /// Returns whether at least one pod of a component is running.
     pub(super) fn alive(&self, model: &Model<'a>, alive: &Alive) -> bool {
         alive.others > 0
             || alive.unsure && !model.assume.worst(Class::Calls)
@@ -23,7 +24,7 @@ impl<'a> State<'a> {
             })
     }
 
-    /// Whether calls to a webhook fail now.
+    /// Returns whether calls to a webhook currently fail.
     pub fn down(&self, model: &Model<'a>, hook: WebhookId) -> bool {
         let hook = &model.hooks[hook];
         match hook.backend {
@@ -38,13 +39,13 @@ impl<'a> State<'a> {
         }
     }
 
-    /// Whether a webhook that judges evictions refuses that of a candidate.
+    /// Returns whether a webhook that validates evictions rejects this candidate's eviction.
     pub fn refused_by_judge(&self, model: &Model<'a>, candidate: CandidateId) -> bool {
         let judge = model.candidates[candidate].removal.judged_by;
         self.judges_refuse && judge.is_some_and(|judge| !self.down(model, judge))
     }
 
-    /// Whether what holds a pod lets it go.
+    /// Returns whether a deletion blocker of the candidate clears in this state.
     pub fn lets_go(
         &self,
         model: &Model<'a>,
@@ -54,8 +55,9 @@ impl<'a> State<'a> {
         let entry = &model.candidates[candidate];
         let update = &entry.removal.update;
         match blocker {
-            // The Job controller waits for a second (`pkg/controller/job/job_controller.go`,
-            // SyncJobBatchPeriod): it is in time only if the webhook's last pod is evicted later.
+            // The Job controller delays its sync by a second
+            // (`pkg/controller/job/job_controller.go`, SyncJobBatchPeriod), so it only wins the
+            // race if the webhook's last pod is evicted later.
             DeletionBlocker::JobTracking => {
                 self.admits(model, update)
                     || (self.admits_at_once(model, update) && model.throttled(entry.turn))
@@ -68,9 +70,9 @@ impl<'a> State<'a> {
                         && self.admits_at_once(model, update)
                         && model.throttled(entry.turn))
             }
-            // Kueue removes it as soon as it sees the deletion, not only once the pod has ended
-            // (`pkg/controller/jobs/pod/pod_controller.go`, Load): told to end in the same round,
-            // it may still be in time.
+            // Kueue removes its finalizer as soon as it sees the deletion, without waiting for the
+            // pod to end (`pkg/controller/jobs/pod/pod_controller.go`, Load). It may therefore
+            // succeed even if it is evicted in the same round.
             DeletionBlocker::Kueue { worker: false } => {
                 self.still_works(model, &model.kueue) && self.admits_at_once(model, update)
             }
@@ -79,18 +81,18 @@ impl<'a> State<'a> {
         }
     }
 
-    /// Whether a controller runs, or ends in this round and may still be at work.
+    /// Returns whether a component is running, or is terminating in this round and may still work.
     fn still_works(&self, model: &Model<'a>, alive: &Alive) -> bool {
         self.alive(model, alive) || self.ends_now(&alive.candidates)
     }
 
-    /// Whether the API server admits a request that follows at once, so that backends of webhooks
-    /// that are ending may still answer.
+    /// Returns whether the API server admits a request that immediately follows the evictions,
+    /// while terminating webhook backends may still serve.
     pub(super) fn admits_at_once(&self, model: &Model<'a>, call: &ApiCall) -> bool {
         self.admits_where(model, call, |hook| self.lingering(model, hook))
     }
 
-    /// Whether the API server lets replacements of a controller have their nodes now.
+    /// Returns whether the API server currently admits the binding of a controller's replacements.
     pub fn admits_binding(&self, model: &Model<'a>, controller: ControllerId) -> bool {
         let binding = &model.controllers[controller].start.binding;
         match self.termination_grace {
@@ -101,19 +103,20 @@ impl<'a> State<'a> {
         }
     }
 
-    /// Whether a backend of a webhook ends in this round and may still answer.
+    /// Returns whether a webhook has a backend that terminates in this round and may still serve.
     pub(super) fn lingering(&self, model: &Model<'a>, hook: WebhookId) -> bool {
         self.ends_now(answering(model, hook))
     }
 
-    /// Whether one of these pods ends in this round and may still be at work.
+    /// Returns whether any of the candidates terminates in this round and may still work.
     pub(super) fn ends_now(&self, candidates: &[CandidateId]) -> bool {
         let ends = |candidate: &CandidateId| matches!(self.fates[*candidate], PodFate::Terminating(round) if round == self.round);
         self.termination_grace != TerminationGrace::No && candidates.iter().any(ends)
     }
 
-    /// Whether the kubelet can report the end of a pod: a pod of the same round may end before the
-    /// webhook's last backend is out of its endpoints, but not that backend itself.
+    /// Returns whether the kubelet can report that a pod has ended. A pod may end before the
+    /// webhook's last backend, evicted in the same round, leaves the endpoints. That backend itself
+    /// cannot.
     fn admits_end(&self, model: &Model<'a>, candidate: CandidateId) -> bool {
         self.admits_where(model, &model.candidates[candidate].removal.end, |hook| {
             self.lingering(model, hook) && !answering(model, hook).contains(&candidate)
@@ -121,7 +124,7 @@ impl<'a> State<'a> {
     }
 }
 
-/// The candidates that answer a webhook.
+/// Returns the candidates that serve a webhook.
 pub(super) fn answering<'c>(model: &'c Model<'_>, hook: WebhookId) -> &'c [CandidateId] {
     model.hooks[hook].backend.map_or(&[], |backend| &model.backends[backend].candidates)
 }
