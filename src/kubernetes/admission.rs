@@ -1,4 +1,4 @@
-//! What admission webhooks are called for.
+//! Admission webhook matching: which requests a webhook intercepts, and where it is served.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,21 +11,21 @@ use crate::cluster::snapshot::{NotRead, Reason, Scope, Snapshot};
 
 use super::selectors::matches;
 
-/// The label that every namespace carries with its own name (`pkg/apis/core/v1/defaults.go`,
-/// `SetDefaults_Namespace`).
+/// Label that the API server sets on every namespace to the namespace's name
+/// (`pkg/apis/core/v1/defaults.go`, `SetDefaults_Namespace`).
 const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
 
-/// A webhook and the configuration that holds it.
+/// A webhook together with the configuration that defines it.
 #[derive(Clone, Copy, Debug)]
 pub struct Configured<'a> {
-    /// Whether the configuration is a mutating one.
+    /// Whether the configuration is a MutatingWebhookConfiguration.
     pub mutating: bool,
     pub configuration: &'a WebhookConfiguration,
     pub webhook: &'a Webhook,
 }
 
 impl Configured<'_> {
-    /// Kind of the configuration.
+    /// Returns the Kubernetes kind of the configuration.
     pub fn kind(&self) -> &'static str {
         if self.mutating {
             "MutatingWebhookConfiguration"
@@ -35,8 +35,8 @@ impl Configured<'_> {
     }
 }
 
-/// The webhooks that were read, and what was not. Nothing can be said for sure on what an unread
-/// one refuses.
+/// Returns all webhooks in the snapshot, and the configuration lists that could not be read. An
+/// unread configuration could reject any request.
 pub fn webhooks(snapshot: &Snapshot) -> (Vec<Configured<'_>>, Vec<NotRead>) {
     let mut found = Vec::new();
     let mut missing = Vec::new();
@@ -55,22 +55,21 @@ pub fn webhooks(snapshot: &Snapshot) -> (Vec<Configured<'_>>, Vec<NotRead>) {
     (found, missing)
 }
 
-/// An operation, as rules name it.
+/// An operation in a webhook rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Operation {
     Create,
-    /// `UPDATE`; a patch is one too.
+    /// `UPDATE`, which includes patches.
     Update,
     Delete,
-    /// `CONNECT`: `exec`, `proxy` and the like.
+    /// `CONNECT`, such as `exec` and `proxy`.
     Connect,
 }
 
 impl Operation {
-    /// Every operation.
     pub const ALL: &[Self] = &[Self::Create, Self::Update, Self::Delete, Self::Connect];
 
-    /// As a rule writes it.
+    /// Returns the operation as it is spelled in a webhook rule.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Create => "CREATE",
@@ -81,26 +80,25 @@ impl Operation {
     }
 }
 
-/// A request that is admitted.
+/// The attributes of an API request that admission webhooks match on.
 #[derive(Clone, Copy, Debug)]
 pub struct Request<'a> {
     pub operation: Operation,
     /// API group; empty for the core group.
     pub group: &'a str,
-    /// API version.
     pub version: &'a str,
-    /// Resource, plural.
+    /// Plural resource name.
     pub resource: &'a str,
     /// Subresource; empty for the object itself.
     pub subresource: &'a str,
     /// Namespace; `None` for cluster-scoped objects, the object's own name for Namespaces.
     pub namespace: Option<&'a str>,
-    /// Labels of the object sent; an Eviction has none.
+    /// Labels of the object in the request body. An Eviction has none.
     pub labels: &'a StringMap,
 }
 
 impl<'a> Request<'a> {
-    /// One about a pod, or a subresource of it.
+    /// Builds a request for a pod or one of its subresources.
     pub fn pod(
         operation: Operation,
         subresource: &'a str,
@@ -119,31 +117,30 @@ impl<'a> Request<'a> {
     }
 }
 
-/// Whether a webhook is called for a request.
+/// Whether the API server calls a webhook for a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Called {
     Yes,
-    /// It is not.
     No,
-    /// That depends on what cannot be evaluated here.
+    /// The result depends on `matchConditions`, which are not evaluated. Holds the explanation.
     Possibly(String),
-    /// It depends on what was not read.
+    /// The result depends on objects that were not read.
     Unknown(NotRead),
 }
 
-/// Whether the webhook is called for the request
+/// Returns whether the API server calls the webhook for the request
 /// (`k8s.io/apiserver/pkg/admission/plugin/webhook/generic/webhook.go`, `ShouldCallHook`).
 ///
-/// With `matchPolicy: Equivalent` the versions of one resource count as the same; a resource that
-/// is served in two groups (only events are) does not.
+/// With `matchPolicy: Equivalent`, all versions of a resource match. Equivalence across API groups,
+/// which only applies to events, is not modeled.
 pub fn called(snapshot: &Snapshot, webhook: &Webhook, request: &Request<'_>) -> Called {
     if exempt(request)
         || !webhook.rules.iter().any(|rule| rule_matches(rule, request, exact(webhook)))
     {
         return Called::No;
     }
-    // An empty selector needs no object; any other is held against the labels of the object
-    // (`predicates/object/matcher.go`).
+    // An empty selector matches even without an object. Any other selector is matched against the
+    // object's labels (`predicates/object/matcher.go`).
     if webhook.object_selector.as_ref().is_some_and(|selector| !matches(selector, request.labels)) {
         return Called::No;
     }
@@ -165,8 +162,8 @@ pub fn called(snapshot: &Snapshot, webhook: &Webhook, request: &Request<'_>) -> 
     }
 }
 
-/// Objects that no webhook is called for, so that a broken one can be repaired
-/// (`predicates/rules/rules.go`).
+/// Returns whether the request is for admission configuration. The API server never sends those to
+/// webhooks, so that a broken webhook can be repaired (`predicates/rules/rules.go`).
 fn exempt(request: &Request<'_>) -> bool {
     request.group == "admissionregistration.k8s.io"
         && matches!(
@@ -184,7 +181,7 @@ fn exact(webhook: &Webhook) -> bool {
     webhook.match_policy.as_deref() == Some("Exact")
 }
 
-/// Whether a rule names the request
+/// Returns whether a rule matches the request
 /// (`k8s.io/apiserver/pkg/admission/plugin/webhook/predicates/rules/rules.go`).
 fn rule_matches(rule: &WebhookRule, request: &Request<'_>, exact_version: bool) -> bool {
     let listed =
@@ -198,7 +195,7 @@ fn rule_matches(rule: &WebhookRule, request: &Request<'_>, exact_version: bool) 
     scope
         && listed(&rule.operations, request.operation.as_str())
         && listed(&rule.api_groups, request.group)
-        // A rule without versions names nothing, whatever counts as equivalent.
+        // A rule without versions matches nothing, even with `matchPolicy: Equivalent`.
         && (listed(&rule.api_versions, request.version) || !exact_version && !rule.api_versions.is_empty())
         && rule.resources.iter().any(|item| {
             let (resource, subresource) = item.split_once('/').unwrap_or((item, ""));
@@ -211,7 +208,7 @@ fn cluster_scoped(request: &Request<'_>) -> bool {
         || request.group.is_empty() && request.resource == "namespaces"
 }
 
-/// Whether the namespace selector lets the request through
+/// Returns whether the namespace selector matches the request
 /// (`k8s.io/apiserver/pkg/admission/plugin/webhook/predicates/namespace/matcher.go`).
 fn namespace_matches(
     snapshot: &Snapshot,
@@ -223,20 +220,21 @@ fn namespace_matches(
     };
     let name = request.namespace.unwrap_or_default();
     if request.resource == "namespaces" {
-        // The labels sent count, as the namespace that is stored has older ones or none; a deletion
-        // sends none.
+        // Use the labels in the request, because the stored namespace is outdated or does not exist
+        // yet. A DELETE has no body, so it uses the stored labels.
         if request.subresource.is_empty()
             && matches!(request.operation, Operation::Create | Operation::Update)
         {
             return Ok(matches(selector, request.labels));
         }
     } else if name.is_empty() {
+        // The namespace selector never exempts other cluster-scoped objects.
         return Ok(true);
     }
     selects_namespace(snapshot, selector, name)
 }
 
-/// Whether a selector asks for more of namespaces than their names.
+/// Returns whether a namespace selector uses any label other than the namespace's name.
 pub fn needs_labels(selector: &LabelSelector) -> bool {
     let expressions = selector.match_expressions.iter().map(|requirement| &requirement.key);
     let mut keys = selector.match_labels.iter().map(|(key, _)| key.as_str());
@@ -244,8 +242,8 @@ pub fn needs_labels(selector: &LabelSelector) -> bool {
         || expressions.into_iter().any(|key| key != NAMESPACE_NAME)
 }
 
-/// Whether a selector matches a namespace. What it says on the namespace's name can be decided
-/// unread.
+/// Returns whether a selector matches a namespace. Requirements on the name label are evaluated
+/// even if the namespace was not read.
 fn selects_namespace(
     snapshot: &Snapshot,
     selector: &LabelSelector,
@@ -292,7 +290,7 @@ fn selects_namespace(
     }
 }
 
-/// The labels of a namespace, with the one that every namespace has.
+/// Returns a namespace's labels, including the automatic name label.
 fn labels(namespace: &Namespace) -> StringMap {
     let mut labels = (*namespace.metadata.labels).clone();
     labels.insert(NAMESPACE_NAME.into(), namespace.metadata.name.as_str().into());
@@ -303,24 +301,24 @@ fn empty(selector: &LabelSelector) -> bool {
     selector.match_labels.is_empty() && selector.match_expressions.is_empty()
 }
 
-/// Whether a call that fails refuses the request: `Fail`, which is also the default.
+/// Returns whether a failed call rejects the request. `failurePolicy` defaults to `Fail`.
 pub fn fails_closed(webhook: &Webhook) -> bool {
     webhook.failure_policy.as_deref() != Some("Ignore")
 }
 
-/// API groups of what a drain and the controllers after it write.
+/// API groups that kubectl and the controllers write to during a drain.
 const DRAINED: [&str; 6] = ["*", "", "apps", "batch", "discovery.k8s.io", "policy"];
 
-/// Whether the webhook is asked about kinds that a drain touches. Where it is not, no pod waits for
-/// its answer.
+/// Returns whether the webhook matches an API group that a drain writes to. Other webhooks cannot
+/// delay any pod.
 pub fn concerns_drains(webhook: &Webhook) -> bool {
     let mut groups = webhook.rules.iter().flat_map(|rule| &rule.api_groups);
     groups.any(|group| DRAINED.contains(&group.as_str()))
 }
 
-/// Whether the webhook, unserved, refuses every CREATE or every UPDATE of pods in some namespace:
-/// it fails closed, picks no objects and sets no conditions. Where Namespaces were not read, a
-/// namespace is taken to be covered.
+/// Returns whether an outage of the webhook rejects every pod CREATE or every pod UPDATE in at
+/// least one namespace. That requires failing closed, with no object selector and no match
+/// conditions. If Namespaces were not read, the namespace selector is assumed to match one.
 pub fn covers_pods(snapshot: &Snapshot, webhook: &Webhook) -> bool {
     let pods = |operation| Request {
         operation,
@@ -344,19 +342,17 @@ pub fn covers_pods(snapshot: &Snapshot, webhook: &Webhook) -> bool {
         })
 }
 
-/// Lines that a blast radius has at most.
+/// Maximum number of lines that [`affected_requests`] returns.
 const LINES: usize = 8;
-/// Names that a line lists at most.
+/// Maximum number of names listed on one line.
 const NAMES: usize = 4;
 
-/// What is refused while the webhooks are unserved, for people: one line for pods, whose loss
-/// matters most, then one for each set of resources that the same operations are refused for in the
-/// same place.
+/// Describes the requests that are rejected while the webhooks are down.
 ///
-/// Webhooks that fail open refuse nothing and are passed over.
+/// Pods come first because they matter most. Other resources share a line if the same operations
+/// are rejected in the same scope. Webhooks that fail open are ignored.
 pub fn affected_requests(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Vec<String> {
-    // By where and on which objects, then by resource: the operations of several rules and webhooks
-    // add up.
+    // Keyed by scope description and resource, to merge the operations of all rules and webhooks.
     let mut refused: BTreeMap<(String, String), BTreeSet<Operation>> = BTreeMap::new();
     for webhook in webhooks.iter().filter(|webhook| fails_closed(webhook)) {
         for rule in &webhook.rules {
@@ -396,8 +392,8 @@ pub fn affected_requests(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Vec<Stri
     lines
 }
 
-/// Where the API server rejects every new pod while the webhooks have no ready endpoint, as the end of a sentence; `None`
-/// where that depends on the pod, or concerns none.
+/// Returns a sentence suffix naming the namespaces in which every new pod is rejected while the
+/// webhooks have no ready endpoint. Returns `None` if no pod is rejected, or only some pods are.
 pub fn no_new_pods(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Option<String> {
     let all = snapshot.namespaces.all().ok()?;
     let unlabelled = StringMap::default();
@@ -418,7 +414,7 @@ pub fn no_new_pods(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Option<String>
     }
 }
 
-/// The first few names.
+/// Joins the first few names and counts the rest.
 fn some_of<T: AsRef<str>>(names: &[T]) -> String {
     let shown: Vec<&str> = names.iter().take(NAMES).map(AsRef::as_ref).collect();
     match names.len() - shown.len() {
@@ -427,7 +423,7 @@ fn some_of<T: AsRef<str>>(names: &[T]) -> String {
     }
 }
 
-/// A rule's resource as kubectl writes it.
+/// Formats a rule's resource in kubectl notation.
 fn resource_name(group: &str, resource: &str) -> String {
     let (plural, subresource) = resource
         .split_once('/')
@@ -447,9 +443,11 @@ fn resource_name(group: &str, resource: &str) -> String {
     }
 }
 
-/// Which objects of which namespaces a webhook is called for by a rule, as the end of a sentence;
-/// `None` where it is for none. The namespace selector is passed over for cluster-scoped objects,
-/// and a rule seldom tells which those are.
+/// Returns a sentence suffix describing the objects and namespaces that a rule applies to, or
+/// `None` if it applies to nothing.
+///
+/// The namespace selector does not apply to cluster-scoped objects, but rules rarely state whether
+/// their resources are cluster-scoped.
 fn place(snapshot: &Snapshot, webhook: &Webhook, rule: &WebhookRule) -> Option<String> {
     let scope = rule.scope.as_deref();
     let mut text = String::new();
@@ -497,7 +495,7 @@ fn place(snapshot: &Snapshot, webhook: &Webhook, rule: &WebhookRule) -> Option<S
     Some(text)
 }
 
-/// A selector as kubectl writes it.
+/// Formats a selector in kubectl notation.
 fn selector_text(selector: &LabelSelector) -> String {
     use crate::cluster::objects::SelectorOperator as Operator;
     let equal = selector.match_labels.iter().map(|(key, value)| format!("{key}={value}"));
@@ -516,29 +514,28 @@ fn selector_text(selector: &LabelSelector) -> String {
     equal.chain(expressions).collect::<Vec<_>>().join(",")
 }
 
-/// Where a webhook is called.
+/// The target of a webhook's `clientConfig`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Endpoint<'a> {
-    /// By a Service.
+    /// A Service in the cluster.
     Service {
         namespace: &'a str,
         name: &'a str,
         /// Port; `None` means 443.
         port: Option<i64>,
     },
-    /// By an address.
+    /// A URL.
     Url {
-        /// The address.
         url: &'a str,
-        /// Its host, without brackets or port.
+        /// Host of the URL, without brackets or port.
         host: String,
     },
-    /// Neither, or an address that does not parse.
+    /// Neither a Service nor a valid URL.
     Broken,
 }
 
-/// Where the webhook is called (`k8s.io/apiserver/pkg/util/webhook/client.go`: a Service goes
-/// before an address).
+/// Returns the target that the API server calls. A Service takes precedence over a URL
+/// (`k8s.io/apiserver/pkg/util/webhook/client.go`).
 pub fn endpoint(config: &WebhookClientConfig) -> Endpoint<'_> {
     if let Some(service) = &config.service {
         return Endpoint::Service {
@@ -620,7 +617,7 @@ mod tests {
         for rule in ["pods/eviction", "'pods/*'", "'*/eviction'", "'*/*'"] {
             assert!(is_called(rule, "pods", "eviction"), "{rule}");
         }
-        // As upstream: `pods/*` and `*/*` name the object itself too.
+        // As upstream, `pods/*` and `*/*` also match the resource itself.
         assert!(is_called("'pods/*'", "pods", ""));
         assert!(is_called("'*/*'", "pods", ""));
         assert!(!is_called("'*/eviction'", "pods", ""));
@@ -685,7 +682,7 @@ mod tests {
             Called::Yes
         );
 
-        // Without Namespaces the names alone decide it.
+        // Selectors on the name label work even if Namespaces were not read.
         let unread = without(&[Kind::Namespace], "");
         assert_eq!(called(&unread, &webhook, &in_namespace("default")), Called::Yes);
         assert_eq!(called(&unread, &webhook, &in_namespace("kube-system")), Called::No);

@@ -1,8 +1,9 @@
-//! What a disruption budget guards, what it allows now, and whether it can ever allow anything.
+//! PDB analysis: which workloads a PDB covers, how many evictions it allows now, and whether it can
+//! ever allow one.
 //!
-//! Now is what the eviction API reads from the status
-//! (`k8s.io/kubernetes/pkg/registry/core/pod/storage/eviction.go`). Ever is what the disruption
-//! controller would compute with every replica of what is guarded Ready
+//! The current allowance is what the eviction API reads from the status
+//! (`k8s.io/kubernetes/pkg/registry/core/pod/storage/eviction.go`). The best case is what the
+//! disruption controller would compute if every covered replica were Ready
 //! (`k8s.io/kubernetes/pkg/controller/disruption/disruption.go`).
 
 use std::collections::{BTreeMap, HashMap};
@@ -17,77 +18,78 @@ use crate::kubernetes::disruption::{self, Counted, Status};
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, Owner, WorkloadKey};
 
-/// A workload under a budget.
+/// A workload covered by a PDB.
 #[derive(Clone, Debug)]
 pub struct Guarded<'a> {
     /// The workload; `None` stands for pods without a controller.
     pub key: Option<WorkloadKey>,
-    /// Pods of it that the budget selects once all are there. One over a label that a single pod
-    /// has, as a leader's, selects one, however many replicas there are.
+    /// Number of pods that the PDB selects once all replicas exist. A PDB that selects on a label
+    /// of a single pod, such as the leader's, covers one pod regardless of the replica count.
     pub replicas: i64,
-    /// Replicas that its controller wants, which a share counts; `None` where that is not known
-    /// here.
+    /// The controller's desired replica count, on which `maxUnavailable` and percentages are based.
+    /// `None` if unknown.
     pub scale: Option<i64>,
-    /// Selected pods of it.
+    /// The workload's pods that the PDB selects.
     pub pods: Vec<&'a Pod>,
-    /// The autoscaler that sets its replicas.
+    /// The HPA that scales the workload.
     pub autoscaler: Option<&'a HorizontalPodAutoscaler>,
 }
 
-/// How many replicas an autoscaler runs at its limit.
+/// Function that returns an HPA's minimum or maximum replica count.
 type Limit = dyn Fn(&HorizontalPodAutoscaler) -> i64;
 
 impl Guarded<'_> {
-    /// Its selected pods, with its autoscaler at a limit.
+    /// Returns the number of selected pods when the HPA is at the given limit.
     fn pods_at(&self, limit: &Limit) -> i64 {
+        // Scaling only changes the count if the PDB selects all of the workload's pods.
         let scaler =
             self.autoscaler.filter(|_| self.scale.is_none_or(|scale| scale == self.replicas));
         scaler.map_or(self.replicas, limit)
     }
 }
 
-/// Whether a budget can ever allow an eviction.
+/// Whether a PDB can ever allow an eviction.
 #[derive(Clone, Debug)]
 pub enum Ever {
-    /// With everything Ready it allows this many.
+    /// The PDB allows this many evictions when all replicas are Ready.
     Allows(i64),
-    /// Only while an autoscaler runs more replicas than its fewest.
+    /// The PDB allows evictions only while an HPA runs more than `minReplicas`.
     AboveFewest(i64),
-    /// With everything Ready it still allows none.
+    /// The PDB allows no eviction even when all replicas are Ready.
     Never,
-    /// It has nothing to guard: no pod, and no workload with replicas.
+    /// The PDB selects no pod and no workload that has replicas.
     Nothing,
-    /// The disruption controller cannot compute it over these pods, for the reason given.
+    /// The disruption controller cannot compute a status for these pods. Holds the reason.
     Uncomputable(String),
-    /// A number was not read.
+    /// A replica count was not read.
     Unknown(NotRead),
 }
 
-/// A budget held against the cluster.
+/// The analysis of one PDB.
 #[derive(Clone, Debug)]
 pub struct Review<'a> {
     pub budget: &'a PodDisruptionBudget,
-    /// What it guards, workloads by name, then pods without a controller.
+    /// Covered workloads sorted by name, followed by pods without a controller.
     pub guarded: Vec<Guarded<'a>>,
-    /// What the disruption controller computes from the pods that are there.
+    /// Status that the disruption controller computes from the existing pods.
     pub computed: Result<Status, NotRead>,
-    /// The same with all that is guarded Ready.
+    /// Status that it would compute if all covered replicas were Ready.
     pub at_best: Option<Status>,
-    /// Evictions that the API allows now.
+    /// Number of evictions that the API allows now.
     pub now: i64,
-    /// The status belongs to an older generation of the spec, so every eviction is refused.
+    /// Whether the status is from an older generation of the spec, which blocks every eviction.
     pub stale: bool,
-    /// Whether it can ever allow an eviction.
+    /// Whether the PDB can ever allow an eviction.
     pub ever: Ever,
 }
 
 impl<'a> Review<'a> {
-    /// Its pods.
+    /// Returns the pods that the PDB selects.
     pub fn pods(&self) -> impl Iterator<Item = &'a Pod> {
         self.guarded.iter().flat_map(|guarded| guarded.pods.iter().copied())
     }
 
-    /// Whether it can ever allow an eviction; `None` where that was not read.
+    /// Returns whether the PDB can ever allow an eviction, or `None` if data is missing.
     pub fn can_ever_allow(&self) -> Option<bool> {
         match self.ever {
             Ever::Allows(_) | Ever::AboveFewest(_) => Some(true),
@@ -97,8 +99,8 @@ impl<'a> Review<'a> {
     }
 }
 
-/// Holds budgets against the pods and workloads of their namespaces, where the pods were read; and
-/// says where not.
+/// Analyzes each PDB against the pods and workloads of its namespace. Also returns the namespaces
+/// that were skipped because their pods were not read.
 pub fn reviews<'a>(
     snapshot: &'a Snapshot,
     budgets: &[&'a PodDisruptionBudget],
@@ -132,7 +134,7 @@ fn review<'a>(selectable: &Selectable<'a>, budget: &'a PodDisruptionBudget) -> R
         .collect();
     let computed = disruption::status(snapshot, budget, &counted);
     let stale = budget.status.observed_generation < budget.metadata.generation;
-    // A pod whose owner was not read counts for a workload of its own, which it need not be.
+    // A pod with an unread owner is counted as a separate workload, which may be wrong.
     let unread = guarded.iter().flat_map(|guarded| &guarded.pods).find_map(|pod| {
         match workloads::owner(snapshot, pod) {
             Owner::Unknown(_, missing) => Some(missing),
@@ -154,6 +156,7 @@ fn review<'a>(selectable: &Selectable<'a>, budget: &'a PodDisruptionBudget) -> R
     }
 }
 
+/// Returns the PDB's best-case status and whether it can ever allow an eviction.
 fn ever(
     budget: &PodDisruptionBudget,
     guarded: &[Guarded<'_>],
@@ -183,9 +186,9 @@ fn ever(
     (Some(best), ever)
 }
 
-/// What the controller computes with every replica there and Ready; `None` for a share that is
-/// neither a number nor a percentage. Pods without a controller count as healthy, and add nothing
-/// to what is expected where a scale is asked.
+/// Returns the status with every replica present and Ready, or `None` if the threshold is neither a
+/// number nor a percentage. Pods without a controller count as healthy, but do not add to the
+/// expected count when that is based on controller scale.
 fn ideal(budget: &PodDisruptionBudget, guarded: &[Guarded<'_>], limit: &Limit) -> Option<Status> {
     let healthy: i64 = guarded.iter().map(|guarded| guarded.pods_at(limit)).sum();
     let controlled = guarded.iter().filter(|guarded| guarded.key.is_some());
@@ -201,7 +204,7 @@ fn ideal(budget: &PodDisruptionBudget, guarded: &[Guarded<'_>], limit: &Limit) -
     Some(Status::Computed { healthy, desired, expected })
 }
 
-/// What the budgets of a namespace may select.
+/// Index of the pods and workloads that the PDBs of one namespace can select.
 struct Selectable<'a> {
     snapshot: &'a Snapshot,
     namespace: &'a str,
@@ -209,11 +212,11 @@ struct Selectable<'a> {
     pods_by_label: ByLabel,
     templates: Vec<Template<'a>>,
     templates_by_label: ByLabel,
-    /// By kind and name of what they scale.
+    /// HPAs by the kind and name of their scale target.
     autoscalers: HashMap<(&'a str, &'a str), &'a HorizontalPodAutoscaler>,
 }
 
-/// A workload by the labels of the pods that it makes.
+/// A workload and the labels of its pod template.
 struct Template<'a> {
     kind: &'static str,
     name: &'a str,
@@ -221,7 +224,7 @@ struct Template<'a> {
     labels: &'a StringMap,
 }
 
-/// What a budget guards, pods without a controller last.
+/// Workloads covered by a PDB, keyed so that pods without a controller sort last.
 type Found<'a> = BTreeMap<(bool, Option<WorkloadKey>), Guarded<'a>>;
 
 impl<'a> Selectable<'a> {
@@ -244,7 +247,8 @@ impl<'a> Selectable<'a> {
         })
     }
 
-    /// The workloads whose pods or template the budget selects, and the pods without a controller.
+    /// Returns the workloads whose pods or template the PDB selects, followed by the selected pods
+    /// that have no controller.
     fn guarded(&self, budget: &PodDisruptionBudget) -> Vec<Guarded<'a>> {
         let Some(selector) = &budget.spec.selector else {
             return Vec::new();
@@ -293,7 +297,7 @@ impl<'a> Selectable<'a> {
     }
 }
 
-/// The workloads of a namespace that were read, without the ReplicaSets of Deployments.
+/// Returns the workloads read from a namespace, except ReplicaSets that have a controller.
 fn templates<'a>(snapshot: &'a Snapshot, namespace: &str) -> Vec<Template<'a>> {
     fn of<'a>(
         kind: &'static str,
@@ -344,8 +348,7 @@ mod tests {
         reviews(snapshot, &[&snapshot.budgets.seen()[0]]).0.remove(0)
     }
 
-    /// A Deployment `web` of so many replicas, as many of whose pods are Ready as are named, and a
-    /// budget over it.
+    /// Builds a Deployment `web` with `replicas` pods, of which `ready` are Ready, and a PDB.
     fn cluster(replicas: u32, ready: u32, budget: &str, more: &str) -> String {
         let mut text = format!(
             "{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: web, namespace: app}}, spec: {{replicas: {replicas}, template: {{metadata: {{labels: {{app: web}}}}}}}}}}\n\
@@ -383,7 +386,7 @@ mod tests {
         assert_eq!(ask(3, 3, "maxUnavailable: 0"), "1 Never");
         assert_eq!(ask(1, 1, "maxUnavailable: 1"), "1 Allows(1)");
         assert_eq!(ask(3, 3, "minAvailable: 100%"), "1 Never");
-        // 50 % of 3 is 1.5, rounded up to 2; 10 % of 3 may be missing: 0.3, rounded up to 1.
+        // Percentages round up: 50% of 3 is 2, and 10% of 3 is 1.
         assert_eq!(ask(3, 3, "minAvailable: 50%"), "1 Allows(1)");
         assert_eq!(ask(3, 3, "maxUnavailable: 10%"), "1 Allows(1)");
         assert_eq!(

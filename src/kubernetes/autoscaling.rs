@@ -1,16 +1,15 @@
-//! Whether something adds nodes for pods that find none: the cluster autoscaler, or Karpenter.
+//! Detects node autoscalers (Cluster Autoscaler and Karpenter), which add nodes for Pending pods.
 
 use crate::cluster::objects::Deployment;
 use crate::cluster::snapshot::Snapshot;
 
-/// Name of its image, and most often of its Deployment.
+/// Name of the Cluster Autoscaler image, and usually of its Deployment.
 const CLUSTER_AUTOSCALER: &str = "cluster-autoscaler";
 
-/// What scales the nodes, as a person would name it; `None` where nothing is seen that does.
+/// Returns a display name for the cluster's node autoscaler, or `None` if none is detected.
 ///
-/// The cluster autoscaler is a Deployment that is named so, labelled so, or runs an image of that
-/// name; Karpenter is known by its custom resources. One that a provider runs outside of the
-/// cluster is not seen.
+/// Cluster Autoscaler is recognized by a Deployment's name, labels or image, and Karpenter by its
+/// CRDs. An autoscaler that the provider runs outside the cluster cannot be detected.
 pub fn autoscaler(snapshot: &Snapshot) -> Option<String> {
     let scaler = snapshot.deployments.seen().iter().find(|deployment| is_autoscaler(deployment));
     if let Some(scaler) = scaler {
@@ -43,8 +42,8 @@ fn is_autoscaler(deployment: &Deployment) -> bool {
             .any(|container| is_its_image(&container.image))
 }
 
-/// Whether an image is the autoscaler's, whatever its registry and tag; some builds append their
-/// architecture.
+/// Returns whether an image is Cluster Autoscaler's, ignoring registry and tag. Matches by prefix
+/// because some builds append the architecture.
 fn is_its_image(image: &str) -> bool {
     image.rsplit('/').next().is_some_and(|name| name.starts_with(CLUSTER_AUTOSCALER))
 }

@@ -1,5 +1,4 @@
-//! Objects found by their labels, where going through all of them for each selector would take too
-//! long.
+//! A label index, which avoids scanning every object for each selector.
 
 use compact_str::CompactString;
 use foldhash::HashMap;
@@ -8,17 +7,18 @@ use crate::cluster::objects::{LabelSelector, StringMap};
 use crate::cluster::shared::Shared;
 use crate::kubernetes::selectors::matches;
 
-/// The places of objects in a list, by their labels, which many have in common.
+/// Index from labels to positions in a list of objects. Objects with identical labels share one
+/// entry, so a selector is evaluated once per distinct label set.
 #[derive(Clone, Debug, Default)]
 pub struct ByLabel {
-    /// The labels that there are, each with the places of the objects that have them.
+    /// Distinct label sets, each with the positions of the objects that have it.
     kinds: Vec<(StringMap, Vec<usize>)>,
-    /// By a single label, the kinds that have it.
+    /// For each label, the indexes of the label sets that contain it.
     with: HashMap<(Shared<String>, CompactString), Vec<usize>>,
 }
 
 impl ByLabel {
-    /// Looks at the labels of each object once.
+    /// Builds the index from the labels of each object.
     pub fn new<'l>(all: impl Iterator<Item = &'l StringMap>) -> Self {
         let mut known = Self::default();
         let mut kinds: HashMap<&StringMap, usize> = HashMap::default();
@@ -36,7 +36,7 @@ impl ByLabel {
         known
     }
 
-    /// The places, in order, of the objects that the selector matches.
+    /// Returns the sorted positions of the objects that match the selector.
     pub fn matching(&self, selector: &LabelSelector) -> Vec<usize> {
         let with = |(key, value): (&Shared<String>, &CompactString)| {
             let kinds = self.with.get(&(key.clone(), value.clone()));
@@ -45,7 +45,7 @@ impl ByLabel {
         let in_kind = |(labels, places): &(StringMap, Vec<usize>)| {
             matches(selector, labels).then(|| places.clone())
         };
-        // What matches has every label that is named: the rarest leaves the fewest to look at.
+        // A match must have every label in `matchLabels`, so scan only the rarest label's entries.
         let mut places: Vec<usize> =
             match selector.match_labels.iter().map(with).min_by_key(|kinds| kinds.len()) {
                 Some(kinds) => {

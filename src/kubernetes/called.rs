@@ -1,5 +1,5 @@
-//! What the API server calls: admission and conversion webhooks and aggregated APIs, and who
-//! answers.
+//! Services that the API server calls (admission webhooks, conversion webhooks and aggregated
+//! APIs), and the pods behind them.
 
 use crate::cluster::objects::{Pod, ServiceReference};
 use crate::cluster::snapshot::{NotRead, Snapshot};
@@ -7,7 +7,7 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 use super::admission;
 use super::endpoints::{self, PodRoute, Route};
 
-/// Kinds of what is called.
+/// The kind of API server extension.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum CalledKind {
     /// An admission webhook configuration.
@@ -18,7 +18,7 @@ pub enum CalledKind {
     Conversion,
 }
 
-/// Something that the API server calls by a Service.
+/// An API server extension that is served by a Service.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Called<'a> {
     pub kind: CalledKind,
@@ -28,11 +28,11 @@ pub struct Called<'a> {
     pub service: (&'a str, &'a str),
     /// Port of the Service; `None` means 443.
     pub port: Option<i64>,
-    /// Whether requests are refused where nobody answers.
+    /// Whether requests are rejected when the Service has no ready backend.
     pub closed: bool,
 }
 
-/// What of the kinds that name what is called was not read.
+/// Returns the extension kinds whose objects could not be read.
 pub fn unread(snapshot: &Snapshot) -> Vec<(CalledKind, NotRead)> {
     let webhooks =
         [snapshot.mutating_webhooks.all().err(), snapshot.validating_webhooks.all().err()];
@@ -46,7 +46,7 @@ pub fn unread(snapshot: &Snapshot) -> Vec<(CalledKind, NotRead)> {
     unread
 }
 
-/// Everything that was read and is called by a Service, once for each Service and port.
+/// Returns every extension in the snapshot that is served by a Service, once per Service and port.
 pub fn called(snapshot: &Snapshot) -> Vec<Called<'_>> {
     fn entry<'a>(
         kind: CalledKind,
@@ -90,7 +90,7 @@ pub fn called(snapshot: &Snapshot) -> Vec<Called<'_>> {
             found.push(entry(CalledKind::Conversion, &definition.metadata.name, service, true));
         }
     }
-    // Of a configuration's webhooks the one that refuses counts.
+    // Sort fail-closed webhooks first, so that they are the ones that deduplication keeps.
     found.sort_by(|a, b| {
         (a.kind, a.name, a.service, a.port, b.closed)
             .cmp(&(b.kind, b.name, b.service, b.port, a.closed))
@@ -101,25 +101,24 @@ pub fn called(snapshot: &Snapshot) -> Vec<Called<'_>> {
     found
 }
 
-/// Who answers now where the API server calls.
+/// The backends that currently serve an extension.
 #[derive(Clone, Debug)]
 pub enum Answering<'a> {
-    /// These pods, by a Service that selects pods.
+    /// Pods selected by the Service.
     Pods(PodRoute<'a>, Vec<&'a Pod>),
-    /// Nobody in the cluster that could be told by its pods.
+    /// The Service is external, broken or has no selector, so no pods can be identified.
     Elsewhere,
-    /// It cannot be told.
+    /// Objects needed to resolve the Service were not read.
     Unknown(NotRead),
 }
 
-/// The pods that answer what is called.
+/// Returns the pods that currently serve an extension.
 pub fn answering<'a>(snapshot: &'a Snapshot, called: &Called<'_>) -> Answering<'a> {
     let (namespace, name) = called.service;
     match endpoints::route(snapshot, namespace, name, called.port) {
         Route::Pods(route) => match snapshot.pods.in_namespace(&route.service().metadata.namespace)
         {
-            // A pod on a node that does not answer stays Ready until the node controller says
-            // otherwise.
+            // A pod on an unreachable node stays Ready until the node controller updates it.
             Ok(pods) => Answering::Pods(
                 route,
                 pods.iter()

@@ -1,9 +1,8 @@
-//! Where the control plane runs, as far as the API tells: the nodes with a vote in etcd, and the
-//! API servers.
+//! Locates the control plane from API objects: voting etcd members and API servers.
 //!
-//! A drain takes neither, as both are static pods or services of the host; the reboot after it
-//! does. Each way to install a cluster shows its members in another way; the first that is found
-//! counts.
+//! Both run as static pods or host services, so a drain leaves them running, but the reboot that
+//! follows stops them. Each distribution exposes its etcd members differently. The first detection
+//! method that finds any members is used.
 
 use std::net::IpAddr;
 
@@ -11,65 +10,63 @@ use crate::cluster::objects::{Condition, EtcdMember, Meta, Node, Pod};
 use crate::cluster::pods::Pods;
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
-/// The annotation of a static pod's mirror.
+/// Annotation that marks the mirror pod of a static pod.
 const MIRROR: &str = "kubernetes.io/config.mirror";
-/// What k3s and RKE2 write at a node with a member (`k3s-io/k3s`,
+/// Annotations that k3s and RKE2 set on nodes with an embedded etcd member (`k3s-io/k3s`,
 /// `pkg/etcd/metadata_controller.go`).
 const EMBEDDED: [&str; 2] = ["etcd.k3s.cattle.io/node-name", "etcd.rke2.cattle.io/node-name"];
 
-/// Where the API servers keep their objects.
+/// The API servers' storage backend.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Store {
-    /// In etcd, on nodes of this cluster.
+    /// etcd running on nodes of this cluster.
     Etcd,
-    /// In etcd elsewhere, at these hosts.
+    /// External etcd at these hosts.
     External(Vec<String>),
-    /// Not in etcd.
+    /// A datastore other than etcd.
     Other(&'static str),
-    /// With the API servers, which run on no node.
+    /// A managed control plane, whose API servers run on none of the nodes.
     Provider,
-    /// It cannot be told, for this reason.
+    /// The backend cannot be determined. Holds the reason.
     Unknown(&'static str),
 }
 
-/// A node with a vote.
+/// A node that runs a voting etcd member.
 #[derive(Clone, Debug)]
 pub struct Voter<'a> {
     pub node: &'a Node,
-    /// Whether its member answers, as far as the node and its pod tell.
+    /// Whether the member is healthy, judging by the status of its node and pod.
     pub up: bool,
 }
 
 /// An API server.
 #[derive(Clone, Debug)]
 pub struct Server<'a> {
-    /// Its address; empty where only its pod is known.
+    /// The server's address, or empty if only its pod is known.
     pub address: String,
-    /// Its node, if that is one of this cluster.
+    /// The node that it runs on, if that node belongs to this cluster.
     pub node: Option<&'a Node>,
-    /// Whether it answers, as far as the node and its pod tell.
+    /// Whether the server is healthy, judging by the status of its node and pod.
     pub up: bool,
 }
 
-/// The control plane.
+/// The cluster's datastore and API servers.
 #[derive(Clone, Debug)]
 pub struct ControlPlane<'a> {
-    /// Where objects are kept.
     pub store: Store,
-    /// The nodes with a vote, by name.
+    /// Nodes with a voting etcd member, sorted by name.
     pub voters: Vec<Voter<'a>>,
-    /// The API servers.
     pub servers: Vec<Server<'a>>,
 }
 
 impl<'a> ControlPlane<'a> {
-    /// Finds it.
+    /// Locates the control plane.
     ///
     /// # Errors
-    /// The nodes, the pods of `kube-system`, or what else tells were not read.
+    /// Fails if the nodes, the pods in `kube-system` or other required objects were not read.
     pub fn find(snapshot: &'a Snapshot) -> Result<Self, NotRead> {
         snapshot.nodes.all()?;
-        // Where the pods of all namespaces are refused, that is the right to ask for.
+        // If listing pods cluster-wide was denied, report that as the missing permission.
         let pods = snapshot.pods.in_namespace("kube-system");
         let pods = pods.map_err(|unread| snapshot.pods.all().err().unwrap_or(unread))?;
         let servers = servers(snapshot, &pods);
@@ -79,22 +76,22 @@ impl<'a> ControlPlane<'a> {
         Ok(Self { store, voters, servers })
     }
 
-    /// Members that answer.
+    /// Returns the number of healthy voting members.
     pub fn up(&self) -> usize {
         self.voters.iter().filter(|voter| voter.up).count()
     }
 
-    /// Members that have to answer: more than half.
+    /// Returns the number of members that etcd needs for a quorum.
     pub fn quorum(&self) -> usize {
         self.voters.len() / 2 + 1
     }
 
-    /// The vote on a node.
+    /// Returns the voting member on a node.
     pub fn voter(&self, node: &str) -> Option<&Voter<'a>> {
         self.voters.iter().find(|voter| voter.node.metadata.name == node)
     }
 
-    /// The API server on a node.
+    /// Returns the API server on a node.
     pub fn server(&self, node: &str) -> Option<&Server<'a>> {
         self.servers
             .iter()
@@ -102,7 +99,7 @@ impl<'a> ControlPlane<'a> {
     }
 }
 
-/// By which installers mark the nodes of the control plane.
+/// Labels that installers put on control plane nodes.
 const ROLES: [&str; 3] = [
     "node-role.kubernetes.io/control-plane",
     "node-role.kubernetes.io/master",
@@ -113,14 +110,15 @@ fn labelled(node: &Node) -> bool {
     ROLES.iter().any(|role| node.metadata.labels.contains_key(*role))
 }
 
-/// Whether a node looks as if it had a part of the control plane, where not all of that was read.
+/// Returns whether a node appears to run a control plane component. This is the fallback when there
+/// is too little data for [`ControlPlane::find`].
 pub fn may_belong(snapshot: &Snapshot, node: &str) -> bool {
     let part =
         |pod: &Pod| ["etcd", "kube-apiserver"].iter().any(|component| is_component(pod, component));
     snapshot.nodes.find("", node).is_some_and(labelled) || snapshot.pods.seen_on(node).any(part)
 }
 
-/// The node that has an address or a name.
+/// Returns the node with the given address or name.
 pub fn node_at<'a>(snapshot: &'a Snapshot, host: &str) -> Option<&'a Node> {
     let at = |node: &&Node| {
         let mut addresses = node.status.addresses.iter();
@@ -129,7 +127,7 @@ pub fn node_at<'a>(snapshot: &'a Snapshot, host: &str) -> Option<&'a Node> {
     snapshot.nodes.seen().iter().find(at).filter(|_| !host.is_empty())
 }
 
-/// The host of an URL, or of `host:port`.
+/// Extracts the host from a URL or from `host:port`.
 pub fn host(address: &str) -> &str {
     let rest = address.split_once("://").map_or(address, |(_, rest)| rest);
     let rest = rest.split('/').next().unwrap_or_default();
@@ -142,12 +140,12 @@ pub fn host(address: &str) -> &str {
     }
 }
 
-/// Whether it is the address of the machine that asks.
+/// Returns whether the host is `localhost` or a loopback address.
 pub fn loopback(host: &str) -> bool {
     host == "localhost" || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
 }
 
-/// Whether the pod is a static one of this component, as kubeadm and RKE2 label them.
+/// Returns whether the pod is a static pod with the `component` label of kubeadm and RKE2.
 fn is_component(pod: &Pod, component: &str) -> bool {
     is_static(&pod.metadata) && pod.metadata.labels.text("component") == Some(component)
 }
@@ -157,8 +155,8 @@ fn is_static(meta: &Meta) -> bool {
         || meta.controller().is_some_and(|owner| owner.kind == "Node")
 }
 
-/// The API servers, by the endpoints of the Service `kubernetes`, which each of them renews for
-/// itself (`pkg/controlplane/reconcilers/lease.go`); else by their pods.
+/// Finds the API servers from the endpoints of the `kubernetes` Service, in which each server
+/// renews its own entry (`pkg/controlplane/reconcilers/lease.go`). Falls back to their pods.
 fn servers<'a>(snapshot: &'a Snapshot, pods: &Pods<'a>) -> Vec<Server<'a>> {
     let of_node = |node: &Node| {
         let here = |pod: &&Pod| {
@@ -187,14 +185,14 @@ fn servers<'a>(snapshot: &'a Snapshot, pods: &Pods<'a>) -> Vec<Server<'a>> {
         .collect()
 }
 
-/// The store, and the nodes with a vote in it.
+/// Detects the storage backend and the nodes that run its voting members.
 fn members<'a>(
     snapshot: &'a Snapshot,
     pods: &Pods<'a>,
     servers: &[Server<'a>],
 ) -> Result<(Store, Vec<Voter<'a>>), NotRead> {
     let nodes = snapshot.nodes.seen();
-    // kubeadm and what is built on it, RKE2; kOps; OpenShift.
+    // Look for etcd pods as labeled by kubeadm (and its derivatives and RKE2), kOps and OpenShift.
     let kops = |pod: &&Pod| {
         is_static(&pod.metadata) && pod.metadata.labels.text("k8s-app") == Some("etcd-manager-main")
     };
@@ -221,6 +219,7 @@ fn members<'a>(
     let hosts = etcd_hosts(pods);
     if !hosts.is_empty() {
         if hosts.iter().all(|host| loopback(host)) {
+            // Each API server uses the member on its own host.
             let here = servers.iter().filter_map(|server| voter(server.node?, None));
             return Ok((Store::Etcd, here.collect()));
         }
@@ -244,9 +243,9 @@ fn members<'a>(
         ));
     }
     let store = match servers {
-        // Every server has endpoints for itself, so they were not read. API servers that are no
-        // pods show there alone; only of a whole cluster does it say something that no node is
-        // marked.
+        // Every API server publishes an endpoint, so the EndpointSlices were not read. Servers that
+        // are not pods appear nowhere else. The absence of labeled nodes implies a managed control
+        // plane only if the snapshot covers the whole cluster.
         [] if snapshot.whole() && !nodes.is_empty() && !nodes.iter().any(labelled) => {
             Store::Provider
         }
@@ -266,13 +265,14 @@ fn members<'a>(
     Ok((store, Vec::new()))
 }
 
-/// Whether k0s runs a node: its version ends with that.
+/// Returns whether any node runs k0s, which adds `+k0s` to the kubelet version.
 pub fn k0s(snapshot: &Snapshot) -> bool {
     let mut nodes = snapshot.nodes.seen().iter();
     nodes.any(|node| node.status.node_info.kubelet_version.contains("+k0s"))
 }
 
-/// The members that k0s lists. Its controllers are nodes only where they are told to work, too.
+/// Reads the members from k0s's EtcdMember objects. A k0s controller is only a node if it is also
+/// configured as a worker.
 fn members_of_k0s(snapshot: &Snapshot) -> Result<(Store, Vec<Voter<'_>>), NotRead> {
     let gone = |condition: &Condition| *condition.kind == "Joined" && *condition.status == "False";
     let members = snapshot.etcd_members.all()?.iter();
@@ -294,7 +294,7 @@ fn members_of_k0s(snapshot: &Snapshot) -> Result<(Store, Vec<Voter<'_>>), NotRea
     Ok((store, here))
 }
 
-/// The node as one with a vote; `None` where its member has none yet, as k3s and RKE2 tell
+/// Returns the node as a voter, or `None` if k3s or RKE2 reports that its member has no vote yet
 /// (`pkg/etcd/etcd.go`).
 fn voter<'a>(node: &'a Node, pod: Option<&Pod>) -> Option<Voter<'a>> {
     let votes = node
@@ -307,7 +307,7 @@ fn voter<'a>(node: &'a Node, pod: Option<&Pod>) -> Option<Voter<'a>> {
     (!matches!(reason, Some("MemberIsLearner" | "NotAMember"))).then_some(Voter { node, up })
 }
 
-/// The hosts that API servers keep their objects at, by their arguments.
+/// Returns the hosts in the `--etcd-servers` flag of the API server pods.
 fn etcd_hosts(pods: &Pods<'_>) -> Vec<String> {
     let containers = pods
         .iter()

@@ -1,4 +1,4 @@
-//! How the disruption controller computes a budget's status.
+//! Computes a PDB's status as the disruption controller does.
 //!
 //! Follows `k8s.io/kubernetes/pkg/controller/disruption/disruption.go` (`getExpectedPodCount`,
 //! `countHealthyPods`, `updatePdbStatus`).
@@ -8,37 +8,38 @@ use std::collections::BTreeMap;
 use crate::cluster::objects::{IntOrPercent, OwnerReference, PodDisruptionBudget};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
-/// A pod that a budget counts.
+/// A pod that counts toward a PDB.
 #[derive(Clone, Debug)]
 pub struct Counted<'a> {
     pub namespace: &'a str,
-    /// Its name, for messages.
+    /// Pod name, used in messages.
     pub name: &'a str,
     pub controller: Option<&'a OwnerReference>,
-    /// Ready, and neither terminating nor about to be deleted.
+    /// Whether the pod is Ready, and neither terminating nor about to be deleted.
     pub healthy: bool,
 }
 
-/// What the controller writes into the status.
+/// The status that the disruption controller writes to a PDB.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Status {
-    /// Numbers.
+    /// The controller computed the status successfully.
     Computed {
-        /// Ready pods.
+        /// `currentHealthy`.
         healthy: i64,
-        /// Ready pods wanted.
+        /// `desiredHealthy`.
         desired: i64,
-        /// Pods expected.
+        /// `expectedPods`.
         expected: i64,
     },
-    /// `SyncFailed`: nothing is allowed, and the old numbers stay. The text says which pod is at
-    /// fault.
+    /// `SyncFailed`: no disruption is allowed and the old counts remain. The message names the
+    /// offending pod.
     Failed(String),
 }
 
 impl Status {
-    /// Evictions allowed.
+    /// Returns `disruptionsAllowed`.
     pub fn allowed(&self) -> i64 {
+        // Upstream allows no disruption when no pods are expected.
         match self {
             Self::Computed { healthy, desired, expected } if *expected > 0 => {
                 (healthy - desired).max(0)
@@ -48,19 +49,19 @@ impl Status {
     }
 }
 
-/// The scale that a pod's controller has.
+/// The result of looking up a controller's scale.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Scale {
-    /// Of this controller, this many pods.
+    /// The controller's `Kind/name` and its desired replica count.
     Of(String, i64),
-    /// None, and why.
+    /// The controller has no scale. Holds the reason.
     None(String),
 }
 
-/// Computes the status of a budget over the given pods.
+/// Computes the status of a PDB that selects the given pods.
 ///
 /// # Errors
-/// A controller whose scale matters was not read.
+/// Fails if the result depends on the scale of a controller that was not read.
 pub fn status(
     snapshot: &Snapshot,
     budget: &PodDisruptionBudget,
@@ -71,6 +72,7 @@ pub fn status(
     let (share, at_least) = match (&spec.max_unavailable, &spec.min_available) {
         (Some(share), _) => (share, false),
         (None, Some(IntOrPercent::Int(number))) => {
+            // An integer `minAvailable` is the only threshold that needs no controller scale.
             return Ok(Status::Computed { healthy, desired: *number, expected: count(pods.len()) });
         }
         (None, Some(share)) => (share, true),
@@ -90,8 +92,8 @@ pub fn status(
     Ok(Status::Computed { healthy, desired, expected })
 }
 
-/// The pods that the controller itself expects, where its status is of today's spec: it reads the
-/// scale of every controller.
+/// Returns `status.expectedPods` if the status is up to date. The disruption controller can read
+/// the scale of every controller, so this substitutes for scales missing from the snapshot.
 pub fn counted(budget: &PodDisruptionBudget) -> Option<i64> {
     let status = &budget.status;
     let failed = status.conditions.iter().any(|condition| *condition.reason == "SyncFailed");
@@ -101,10 +103,10 @@ pub fn counted(budget: &PodDisruptionBudget) -> Option<i64> {
     current.then_some(status.expected_pods)
 }
 
-/// The sum of the scales of the pods' controllers; pods without a controller add nothing.
+/// Sums the scales of the pods' controllers. Pods without a controller add nothing.
 fn expected(snapshot: &Snapshot, pods: &[Counted<'_>]) -> Result<Result<i64, String>, NotRead> {
     let mut scales = BTreeMap::new();
-    // Pods of one controller stand side by side.
+    // Pods of the same controller are adjacent, so this skips most repeated lookups.
     let mut last = None;
     for pod in pods {
         let Some(controller) = pod.controller.filter(|controller| last != Some(*controller)) else {
@@ -123,7 +125,7 @@ fn expected(snapshot: &Snapshot, pods: &[Counted<'_>]) -> Result<Result<i64, Str
     Ok(Ok(scales.values().sum()))
 }
 
-/// The scale of a controller (`finders`).
+/// Looks up a controller's scale (upstream `finders`).
 fn scale(snapshot: &Snapshot, namespace: &str, owner: &OwnerReference) -> Result<Scale, NotRead> {
     let same = |uid: &str| uid.is_empty() || owner.uid.is_empty() || uid == owner.uid;
     let gone = || Scale::None(format!("{} {} no longer exists", owner.kind, owner.name));
@@ -183,7 +185,7 @@ fn scale(snapshot: &Snapshot, namespace: &str, owner: &OwnerReference) -> Result
                     candidate.name == version && candidate.subresources.scale.is_some()
                 });
             if scales {
-                // The number itself stands in the custom resource, which is not read.
+                // The replica count is in the custom resource, which is not in the snapshot.
                 Err(NotRead {
                     kind: crate::cluster::kinds::Kind::CustomResourceDefinition,
                     scope: crate::cluster::snapshot::Scope::Namespace(namespace.to_owned()),
@@ -199,7 +201,8 @@ fn scale(snapshot: &Snapshot, namespace: &str, owner: &OwnerReference) -> Result
     }
 }
 
-/// A number, or a percentage of a total rounded up (`k8s.io/apimachinery/pkg/util/intstr`).
+/// Resolves an integer, or a percentage of `total` rounded up
+/// (`k8s.io/apimachinery/pkg/util/intstr`).
 pub fn scaled(share: &IntOrPercent, total: i64) -> Option<i64> {
     match share {
         IntOrPercent::Int(number) => Some(*number),
@@ -265,7 +268,7 @@ mod tests {
         );
     }
 
-    /// The status of a budget of half of the pods, over one pod of a ReplicaSet of three.
+    /// Returns the status of a `minAvailable: 50%` PDB over one pod of a three-replica ReplicaSet.
     fn half(set_uid: &str, owner_uid: &str, parent: &str) -> Status {
         let cluster = crate::kubernetes::testing::snapshot(&format!(
             "{{apiVersion: apps/v1, kind: ReplicaSet, metadata: {{name: web-1, namespace: web, uid: '{set_uid}', ownerReferences: [{parent}]}}, spec: {{replicas: 3}}}}\n\
@@ -290,13 +293,13 @@ mod tests {
             Status::Computed { expected, .. } => Some(expected),
             Status::Failed(_) => None,
         };
-        // Files written by hand may leave either uid out; another uid is another object.
+        // Handwritten manifests may omit either UID. A different UID means a different object.
         assert_eq!(expects(half("", "", "")), Some(3));
         assert_eq!(expects(half("a", "", "")), Some(3));
         assert_eq!(expects(half("", "a", "")), Some(3));
         assert_eq!(expects(half("a", "a", "")), Some(3));
         assert_eq!(expects(half("a", "b", "")), None);
-        // A Deployment above it has the number; an owner of another kind has not.
+        // A parent Deployment provides the scale. A parent of any other kind does not.
         assert_eq!(
             expects(half(
                 "",
@@ -315,8 +318,7 @@ mod tests {
         );
     }
 
-    /// Whether the scale of a pod's custom owner is known to be missing (`Some(false)`), or was not
-    /// read (`None`).
+    /// Returns `Some(false)` if the pod's custom owner has no scale, or `None` if it was not read.
     fn custom(definition: &str) -> Option<bool> {
         let cluster = crate::kubernetes::testing::snapshot(&format!(
             "{{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: \

@@ -1,4 +1,4 @@
-//! Which pods `kubectl drain` touches: its filters, in their order.
+//! The pod filters of `kubectl drain`, applied in upstream order.
 //!
 //! Follows `k8s.io/kubectl/pkg/drain/filters.go` (`makeFilters`) and
 //! `k8s.io/kubectl/pkg/drain/drain.go`.
@@ -11,52 +11,52 @@ use crate::cluster::objects::{LabelSelector, Pod, Volume};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::selectors;
 
-/// kubectl sends this many evictions or deletions together, and the rest at five a second
-/// (`k8s.io/client-go/rest/config.go`, DefaultBurst and DefaultQPS).
+/// Number of evictions or deletions that kubectl sends at once. The rest are throttled to five per
+/// second (`k8s.io/client-go/rest/config.go`, DefaultBurst and DefaultQPS).
 pub const BURST: usize = 10;
 
-/// The flags of `kubectl drain` that change what it does.
+/// The `kubectl drain` flags that affect the outcome.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DrainFlags {
-    /// Remove pods without a controller, and pods of a DaemonSet that is gone.
+    /// Remove pods without a controller, and pods whose DaemonSet no longer exists.
     pub force: bool,
     /// Leave DaemonSet pods in place instead of refusing the node.
     pub ignore_daemonsets: bool,
     /// Remove pods with emptyDir volumes instead of refusing the node.
     pub delete_emptydir_data: bool,
-    /// Grace period in seconds; negative means each pod's own.
+    /// Grace period in seconds. A negative value uses each pod's own.
     pub grace_period: i64,
-    /// When to give up, per node; `None` means never.
+    /// Timeout per node. `None` waits forever.
     pub timeout: Option<Duration>,
     /// Delete instead of evicting.
     pub disable_eviction: bool,
-    /// Only pods with these labels.
+    /// Drain only pods that match this selector.
     pub pod_selector: Option<LabelSelector>,
     /// Skip pods that have been terminating longer than this many seconds; 0 means never.
     pub skip_wait_for_delete_timeout: i64,
-    /// What another drainer than kubectl does with some pods.
+    /// How pod selection differs from kubectl's, if another tool does the drain.
     pub unlike_kubectl: Option<Exception>,
-    /// The nodes are drained at the same time. kubectl takes one after the other.
+    /// Drain all nodes concurrently. kubectl drains them one at a time.
     pub in_parallel: bool,
 }
 
-/// The pods that another drainer than kubectl does not evict.
+/// A rule by which a drainer other than kubectl exempts pods from eviction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exception {
-    /// Karpenter waits until pods with `karpenter.sh/do-not-disrupt` end by themselves
+    /// Karpenter waits for pods annotated `karpenter.sh/do-not-disrupt` to finish
     /// (kubernetes-sigs/karpenter: `pkg/utils/pod/scheduling.go`, IsDrainable, IsWaitingEviction).
     DoNotDisrupt,
-    /// cluster-autoscaler leaves a node alone for the sake of some pods
+    /// Cluster Autoscaler does not remove a node that runs pods it considers unmovable
     /// (kubernetes-sigs/cluster-autoscaler: `pkg/simulator/drainability/rules`).
     Movable,
-    /// Those without a GPU are left in place.
+    /// Only pods that request a GPU are evicted.
     Accelerated,
-    /// All pods are waited for.
+    /// Nothing is evicted. The drainer waits for all pods to finish.
     All,
 }
 
 impl Exception {
-    /// What is said of a pod that is not evicted.
+    /// Returns why the drainer does not evict the pod, or `None` if the rule does not apply.
     fn of(self, pod: &Pod) -> Option<Kept> {
         let annotation = |key: &str| pod.metadata.annotations.text(key);
         let controller = pod.metadata.controller();
@@ -68,7 +68,7 @@ impl Exception {
             let waits = annotation(mark) == Some("true") && !outlasts_disruption(pod);
             return waits.then_some(Kept::Awaited(mark));
         }
-        // To the others those of the node are no concern.
+        // The other rules do not apply to DaemonSet pods.
         if controller.is_some_and(|owner| owner.kind == "DaemonSet") {
             return None;
         }
@@ -80,8 +80,9 @@ impl Exception {
     }
 }
 
-/// Whether the pod tolerates the taint with which Karpenter begins: it then stays until the machine
-/// ends (kubernetes-sigs/karpenter: `pkg/utils/pod/scheduling.go`, ToleratesDisruptedNoScheduleTaint).
+/// Returns whether the pod tolerates Karpenter's disruption taint, in which case it runs until the
+/// instance is terminated (kubernetes-sigs/karpenter: `pkg/utils/pod/scheduling.go`,
+/// ToleratesDisruptedNoScheduleTaint).
 pub fn outlasts_disruption(pod: &Pod) -> bool {
     pod.spec.tolerations.iter().any(|toleration| {
         let exists = toleration.operator == "Exists";
@@ -93,7 +94,7 @@ pub fn outlasts_disruption(pod: &Pod) -> bool {
     })
 }
 
-/// Whether cluster-autoscaler takes a node with this pod, or why not.
+/// Fails with the reason if the pod prevents Cluster Autoscaler from removing its node.
 fn movable(pod: &Pod) -> Result<(), &'static str> {
     let annotation = |name: &str| {
         let key = format!("cluster-autoscaler.kubernetes.io/{name}");
@@ -121,7 +122,7 @@ fn movable(pod: &Pod) -> Result<(), &'static str> {
     }
 }
 
-/// Whether a container asks for a GPU of NVIDIA's (NVIDIA/gpu-operator:
+/// Returns whether any container requests an NVIDIA GPU (NVIDIA/gpu-operator:
 /// `cmd/gpu-operator/main.go`, gpuPodSpecFilter).
 fn accelerated(pod: &Pod) -> bool {
     let resources = pod.spec.containers.iter().map(|container| &container.resources);
@@ -130,7 +131,7 @@ fn accelerated(pod: &Pod) -> bool {
 }
 
 impl DrainFlags {
-    /// The time that a pod has to end in: `--grace-period`, or its own.
+    /// Returns the pod's effective grace period: `--grace-period` if set, otherwise its own.
     pub fn grace(&self, pod: &Pod) -> Duration {
         let own = pod.spec.termination_grace_period_seconds.unwrap_or(30);
         let seconds = if self.grace_period < 0 { own } else { self.grace_period };
@@ -139,7 +140,7 @@ impl DrainFlags {
 }
 
 impl Default for DrainFlags {
-    /// The procedure that the product assumes: `--ignore-daemonsets --delete-emptydir-data`.
+    /// Returns the flags that are assumed by default: `--ignore-daemonsets --delete-emptydir-data`.
     fn default() -> Self {
         Self {
             force: false,
@@ -159,33 +160,33 @@ impl Default for DrainFlags {
 /// Why a pod is left in place.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kept {
-    /// Its labels are not among those that `--pod-selector` asks for.
+    /// The pod does not match `--pod-selector`.
     NotSelected,
-    /// It has been terminating longer than `--skip-wait-for-delete-timeout`.
+    /// The pod has been terminating for longer than `--skip-wait-for-delete-timeout`.
     Skipped,
-    /// A DaemonSet controls it.
+    /// The pod belongs to a DaemonSet.
     DaemonSet,
-    /// The kubelet runs it from a file.
+    /// The pod mirrors a static pod.
     Mirror,
-    /// Its end is waited for, and nothing asks for that; with the reason.
+    /// The drainer waits for the pod to finish without evicting it. Holds the reason.
     Awaited(&'static str),
 }
 
-/// Why the node is refused.
+/// Why a pod makes kubectl refuse to drain its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Refusal {
-    /// A DaemonSet controls it, and `--ignore-daemonsets=false`.
+    /// The pod belongs to a DaemonSet, and `--ignore-daemonsets=false`.
     DaemonSet,
-    /// Its DaemonSet is gone, and `--force` is not given.
+    /// The pod's DaemonSet no longer exists, and `--force` is not set.
     OrphanedDaemonSet,
-    /// It has an emptyDir volume, and `--delete-emptydir-data=false`.
+    /// The pod has an emptyDir volume, and `--delete-emptydir-data=false`.
     LocalStorage,
-    /// It has no controller, and `--force` is not given.
+    /// The pod has no controller, and `--force` is not set.
     Unmanaged,
 }
 
 impl Refusal {
-    /// kubectl's own words for it.
+    /// Returns kubectl's error text.
     pub const fn words(self) -> &'static str {
         match self {
             Self::DaemonSet => "DaemonSet-managed Pods (use --ignore-daemonsets to ignore)",
@@ -199,7 +200,7 @@ impl Refusal {
         }
     }
 
-    /// What is so of one such pod, and of several.
+    /// Returns the singular and plural verb phrases that describe such pods.
     pub const fn clauses(self) -> (&'static str, &'static str) {
         match self {
             Self::DaemonSet => ("belongs to a DaemonSet", "belong to a DaemonSet"),
@@ -211,7 +212,7 @@ impl Refusal {
         }
     }
 
-    /// The flag that lets the drain go on.
+    /// Returns the flag that overrides the refusal.
     pub const fn flag(self) -> &'static str {
         match self {
             Self::DaemonSet => "--ignore-daemonsets",
@@ -221,20 +222,20 @@ impl Refusal {
     }
 }
 
-/// What the filters say of a pod.
+/// The result of applying the drain filters to a pod.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Filtered {
-    /// It is removed.
+    /// The pod is evicted or deleted.
     Remove,
-    /// It is left in place.
+    /// The pod is left in place.
     Keep(Kept),
-    /// It ends the drain of its node before anything is evicted.
+    /// The pod aborts the drain of its node before anything is evicted.
     Refuse(Refusal),
-    /// Not decidable.
+    /// The result depends on objects that were not read.
     Unknown(NotRead),
 }
 
-/// Applies kubectl's filters to a pod of the node; `now` is the time of the snapshot.
+/// Applies kubectl's filters to a pod on the drained node. `now` is the snapshot time.
 pub fn filter(
     snapshot: &Snapshot,
     pod: &Pod,
@@ -270,6 +271,7 @@ pub fn filter(
         return Filtered::Keep(Kept::Mirror);
     }
     if pod.finished() {
+        // Upstream exempts finished pods from the emptyDir and controller checks.
         return Filtered::Remove;
     }
     if !flags.delete_emptydir_data
@@ -283,15 +285,15 @@ pub fn filter(
     Filtered::Remove
 }
 
-/// Whether `--skip-wait-for-delete-timeout` may let kubectl pass over the pod, which cannot be told
-/// without the time of the snapshot.
+/// Returns whether `--skip-wait-for-delete-timeout` might skip the pod, but the snapshot has no
+/// timestamp to decide it.
 pub fn undated(pod: &Pod, flags: &DrainFlags, now: Option<Timestamp>) -> bool {
     flags.skip_wait_for_delete_timeout > 0
         && now.is_none()
         && pod.metadata.deletion_timestamp.get().is_some()
 }
 
-/// Whether `--skip-wait-for-delete-timeout` lets kubectl pass over the pod.
+/// Returns whether `--skip-wait-for-delete-timeout` makes kubectl skip the pod.
 fn skipped(pod: &Pod, flags: &DrainFlags, now: Option<Timestamp>) -> bool {
     match (pod.metadata.deletion_timestamp.get(), now) {
         (Some(deleted), Some(now)) if flags.skip_wait_for_delete_timeout > 0 => {

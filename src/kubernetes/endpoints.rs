@@ -1,4 +1,4 @@
-//! Who answers behind a Service's port.
+//! Resolves a Service port to its backends.
 
 use std::collections::BTreeMap;
 
@@ -6,19 +6,18 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{Endpoint, Pod, PodSpec, PortRef, Service, ServicePort, StringMap};
 use crate::cluster::snapshot::{NotRead, Reason, Scope, Snapshot};
 
-/// Where a call to a Service's port ends up.
+/// The destination of traffic to a Service port.
 #[derive(Clone, Debug)]
 pub enum Route<'a> {
-    /// At pods that the Service selects.
+    /// Pods that the Service selects.
     Pods(PodRoute<'a>),
-    /// At endpoints that somebody else wrote, as the Service has no selector: those that are ready,
-    /// each once.
+    /// The ready endpoints of a Service without a selector, deduplicated.
     Slices(Vec<&'a Endpoint>),
-    /// At a name outside of what the cluster tells of.
+    /// An external DNS name.
     External(&'a str),
-    /// Nowhere, whoever is ready; the reason.
+    /// Calls fail regardless of which pods are ready. Holds the reason.
     Broken(String),
-    /// It cannot be told.
+    /// The snapshot lacks the data to resolve the Service.
     Unknown(NotRead),
 }
 
@@ -30,7 +29,7 @@ pub struct PodRoute<'a> {
 }
 
 impl<'a> PodRoute<'a> {
-    /// Each port of a Service; none for a Service without a selector.
+    /// Returns a route for each port of the Service, or none if it has no selector.
     pub fn of(service: &'a Service) -> impl Iterator<Item = Self> {
         service
             .spec
@@ -40,19 +39,17 @@ impl<'a> PodRoute<'a> {
             .map(move |port| Self { service, port })
     }
 
-    /// The Service.
     pub fn service(&self) -> &'a Service {
         self.service
     }
 
-    /// The port.
     pub fn port(&self) -> &'a ServicePort {
         self.port
     }
 
-    /// Whether a pod like this is a backend: the selector matches, and a target port given by name
-    /// exists on it (`k8s.io/endpointslice/utils.go`, FindPort: containers and sidecars, of the
-    /// same protocol).
+    /// Returns whether such a pod is a backend: the selector matches, and a named target port
+    /// exists on a container or sidecar with the same protocol (`k8s.io/endpointslice/utils.go`,
+    /// FindPort).
     pub fn selects(&self, namespace: &str, labels: &StringMap, spec: &PodSpec) -> bool {
         let meta = &self.service.metadata;
         namespace == meta.namespace
@@ -77,27 +74,29 @@ impl<'a> PodRoute<'a> {
             }
     }
 
-    /// Whether the pod answers now: it is selected, has a node, is Ready (or need not be), has not
-    /// finished and is not terminating (`k8s.io/endpointslice/utils.go`, podToEndpoint;
-    /// `util/controller_utils.go`, ShouldPodBeInEndpoints). A terminating pod never counts, even
-    /// where it is still published: it is on its way out.
+    /// Returns whether the pod currently serves this port. It must be selected, scheduled, Ready
+    /// (unless the Service publishes unready pods), and neither finished nor terminating
+    /// (`k8s.io/endpointslice/utils.go`, podToEndpoint; `util/controller_utils.go`,
+    /// ShouldPodBeInEndpoints). A terminating pod never counts, even if it is still published,
+    /// because it is about to stop.
     pub fn answers(&self, pod: &Pod) -> bool {
         pod.node().is_some()
             && !pod.finished()
             && !pod.metadata.terminating()
-            // A pod without an address is not published; one that is Ready has one, even if the
-            // file leaves it out.
+            // A pod without an IP is not published. A Ready pod has one, even if the manifest omits
+            // it.
             && (pod.ready() || self.publishes_not_ready() && !pod.status.pod_ip.is_empty())
             && self.selects(&pod.metadata.namespace, &pod.metadata.labels, &pod.spec)
     }
 
-    /// Whether pods that are not Ready are published too.
+    /// Returns whether the Service sets `publishNotReadyAddresses`.
     pub fn publishes_not_ready(&self) -> bool {
         self.service.spec.publish_not_ready_addresses
     }
 }
 
-/// The endpoint controllers leave alone what has no selector, or is only a DNS name.
+/// Returns whether the endpoint controllers manage the Service. They skip ExternalName Services and
+/// those without a selector.
 fn selects_pods(service: &Service) -> bool {
     !service.spec.selector.is_empty() && service.spec.kind != "ExternalName"
 }
@@ -106,14 +105,13 @@ fn protocol(text: &str) -> &str {
     if text.is_empty() { "TCP" } else { text }
 }
 
-/// Where the API server ends up when it calls a webhook or an aggregated API; `None` means port
-/// 443.
+/// Resolves the API server's call to a webhook or aggregated API. `port` defaults to 443.
 ///
-/// The API server calls the Service's cluster IP, or with `--enable-aggregator-routing` its
-/// endpoints (`k8s.io/apiserver/pkg/util/proxy/proxy.go`, ResolveCluster, ResolveEndpoint). Only
-/// the second works for a headless Service, only the first, which is the default, for an
-/// `ExternalName`: its name is called at the port asked for. Only the API server's own pods tell
-/// which. A port that any other Service does not have never works.
+/// By default the API server calls the Service's cluster IP. With `--enable-aggregator-routing` it
+/// calls the endpoints directly (`k8s.io/apiserver/pkg/util/proxy/proxy.go`, ResolveCluster,
+/// ResolveEndpoint). A headless Service works only with the flag. An `ExternalName` works only
+/// without it, and is called on the requested port. Only the API server's pods reveal whether the
+/// flag is set. For all other Services, a call to an undeclared port always fails.
 pub fn route<'a>(
     snapshot: &'a Snapshot,
     namespace: &str,
@@ -140,7 +138,7 @@ pub fn route<'a>(
             ),
         };
     }
-    // A port of 0 is what an absent one decodes to (`k8s.io/apiserver/pkg/util/webhook/client.go`).
+    // An omitted port decodes to 0 (`k8s.io/apiserver/pkg/util/webhook/client.go`).
     let number = port.filter(|port| *port != 0).unwrap_or(443);
     let Some(port) = service.spec.ports.iter().find(|port| port.port == number) else {
         return Route::Broken(format!("Service {namespace}/{name} has no port {number}"));
@@ -169,11 +167,11 @@ pub fn route<'a>(
     }
 }
 
-/// Flag of the API server.
+/// API server flag that bypasses cluster IPs.
 const ROUTING: &str = "--enable-aggregator-routing";
 
-/// Whether the API servers call endpoints themselves, as their static pods say; `None` where none
-/// of these is seen.
+/// Returns whether any API server pod sets `--enable-aggregator-routing`, or `None` if no API
+/// server pod is visible.
 fn routes_to_endpoints(snapshot: &Snapshot) -> Option<bool> {
     let pods = snapshot.pods.seen_in("kube-system").iter();
     pods.filter(|pod| {
@@ -199,15 +197,15 @@ fn untold(namespace: &str, why: String) -> Route<'static> {
     })
 }
 
-/// The endpoints written for a Service without a selector (`pkg/proxy/endpointslicecache.go`: by
-/// the port's name).
+/// Returns the ready endpoints of a Service without a selector. Ports are matched by name
+/// (`pkg/proxy/endpointslicecache.go`).
 fn slices<'a>(snapshot: &'a Snapshot, service: &Service, port: &ServicePort) -> Route<'a> {
     let slices = match snapshot.endpoint_slices.in_namespace(&service.metadata.namespace) {
         Ok(slices) => slices,
         Err(missing) => return Route::Unknown(missing),
     };
-    // One backend is in a slice per address family: what it refers to, or else its address, tells
-    // it apart.
+    // A dual-stack backend appears in one slice per address family. Deduplicate by `targetRef`, or
+    // by address if there is none.
     let mut ready = BTreeMap::new();
     for slice in slices {
         let ours = slice
@@ -239,8 +237,7 @@ fn slices<'a>(snapshot: &'a Snapshot, service: &Service, port: &ServicePort) -> 
     Route::Slices(ready.into_values().collect())
 }
 
-/// Whether a written endpoint is the pod: it refers to it, or has the address that the pod has for
-/// itself.
+/// Returns whether a manually managed endpoint is this pod, by `targetRef` or else by pod IP.
 pub fn is_pod(endpoint: &Endpoint, namespace: &str, pod: &Pod) -> bool {
     match &endpoint.target_ref {
         Some(target) => {
@@ -248,6 +245,7 @@ pub fn is_pod(endpoint: &Endpoint, namespace: &str, pod: &Pod) -> bool {
             target.kind == "Pod" && target.name == pod.metadata.name && of == pod.metadata.namespace
         }
         None => {
+            // A `hostNetwork` pod shares its node's IP, so the address does not identify it.
             !pod.spec.host_network
                 && !pod.status.pod_ip.is_empty()
                 && endpoint.addresses.iter().any(|address| pod.status.pod_ip == *address)
@@ -380,7 +378,7 @@ status: {status}"
         assert!(!route.answers(&pod));
         pod.spec.containers[0].ports[0].protocol = "TCP".to_owned();
         assert!(route.answers(&pod));
-        // On an init container it counts only for a sidecar.
+        // An init container's port counts only if the container is a sidecar.
         pod.spec.init_containers = std::mem::take(&mut pod.spec.containers);
         assert!(!route.answers(&pod));
         pod.spec.init_containers[0].restart_policy = Some("Always".to_owned());
@@ -450,7 +448,7 @@ status: {status}"
         assert!(said(&routing, "elsewhere").contains("is an ExternalName"));
         assert_eq!(said(&server("b", "--enable-aggregator-routing"), "headless"), "pods");
         assert!(said(&server("b", "--v=2"), "headless").contains("is headless"));
-        // While it is rolled out, one server has the flag and another has not.
+        // During a rollout, only some API servers have the flag.
         let first = server("a", "--enable-aggregator-routing");
         let both = first + server("b", "--v=2").trim_start_matches(SERVICES);
         assert_eq!(said(&both, "headless"), "pods");

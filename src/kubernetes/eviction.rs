@@ -1,50 +1,50 @@
-//! What the eviction API answers.
+//! The eviction API's response to an eviction request.
 //!
 //! Follows `k8s.io/kubernetes/pkg/registry/core/pod/storage/eviction.go`.
 
 use crate::cluster::objects::{Pod, PodDisruptionBudget};
 use crate::kubernetes::selectors;
 
-/// More disrupted pods than this make the API answer 403 (`MaxDisruptedPodSize`).
+/// Size of `status.disruptedPods` above which the API returns 403 (`MaxDisruptedPodSize`).
 pub const MAX_DISRUPTED_PODS: usize = 2000;
 
-/// The numbers that the API reads from a budget's status.
+/// The fields of a PDB's status that the eviction API reads.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Allowance {
-    /// Evictions allowed now.
+    /// `disruptionsAllowed`.
     pub allowed: i64,
-    /// Healthy pods counted.
+    /// `currentHealthy`.
     pub healthy: i64,
-    /// Healthy pods wanted.
+    /// `desiredHealthy`.
     pub desired: i64,
-    /// The numbers belong to an older generation of the spec.
+    /// Whether the status is from an older generation of the spec.
     pub stale: bool,
-    /// More pods are being disrupted than the API accepts.
+    /// Whether `disruptedPods` has more than [`MAX_DISRUPTED_PODS`] entries.
     pub overfull: bool,
 }
 
-/// The answer to one eviction.
+/// The response to an eviction request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Answer {
-    /// Accepted without using an allowance.
+    /// Accepted without changing `disruptionsAllowed`.
     Accepted,
-    /// Accepted, and the budget allows one less from now on.
+    /// Accepted, and `disruptionsAllowed` is decremented.
     AcceptedAtACost,
-    /// 429: kubectl tries again every five seconds.
+    /// 429: kubectl retries every five seconds.
     TooManyRequests,
-    /// 403: kubectl gives the pod up.
+    /// 403: kubectl gives up on the pod.
     Forbidden,
-    /// 500, since several budgets select the pod: kubectl gives the pod up.
+    /// 500, because several PDBs select the pod: kubectl gives up on the pod.
     Overlap,
 }
 
-/// Whether the API removes the pod without asking any budget (`canIgnorePDB`).
+/// Returns whether the API evicts the pod without checking PDBs (`canIgnorePDB`).
 pub fn ignores_budgets(pod: &Pod) -> bool {
     pod.finished() || pod.status.phase == "Pending" || pod.metadata.terminating()
 }
 
-/// Whether a budget selects a pod of its namespace: an empty selector selects all, an absent one
-/// none.
+/// Returns whether a PDB selects the pod. An empty selector matches every pod in the namespace, and
+/// a missing selector matches none.
 pub fn selects(budget: &PodDisruptionBudget, pod: &Pod) -> bool {
     budget.metadata.namespace == pod.metadata.namespace
         && budget
@@ -54,7 +54,8 @@ pub fn selects(budget: &PodDisruptionBudget, pod: &Pod) -> bool {
             .is_some_and(|selector| selectors::matches(selector, &pod.metadata.labels))
 }
 
-/// The answer for a pod that budgets apply to, by the budgets over it in the state they are in now.
+/// Returns the response for a pod that is subject to PDBs, given those that select it and their
+/// current status.
 pub fn answer(ready: bool, budgets: &[(&PodDisruptionBudget, Allowance)]) -> Answer {
     let (budget, now) = match budgets {
         [] => return Answer::Accepted,
@@ -62,6 +63,8 @@ pub fn answer(ready: bool, budgets: &[(&PodDisruptionBudget, Allowance)]) -> Ans
         _ => return Answer::Overlap,
     };
     if !ready {
+        // Under the default policy, `IfHealthyBudget`, an unready pod is evicted without using the
+        // budget only while the PDB is satisfied.
         let always = budget.spec.unhealthy_pod_eviction_policy.as_deref() == Some("AlwaysAllow");
         if always || (now.healthy >= now.desired && now.desired > 0) {
             return Answer::Accepted;

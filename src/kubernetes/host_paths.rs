@@ -1,11 +1,11 @@
-//! A `hostPath` volume is a path of whichever node its pod runs on
-//! (`pkg/volume/hostpath/host_path.go`).
+//! Detects pods that keep data in a `hostPath` volume. Such data stays behind when the pod moves to
+//! another node (`pkg/volume/hostpath/host_path.go`).
 
 use std::path::Path;
 
 use crate::cluster::objects::Pod;
 
-/// Directories of a node that pods mount to look at the node, not to keep data.
+/// System directories that pods mount to inspect the node rather than to store data.
 const OF_THE_SYSTEM: [&str; 17] = [
     "/bin",
     "/boot",
@@ -26,7 +26,7 @@ const OF_THE_SYSTEM: [&str; 17] = [
     "/var/run",
 ];
 
-/// The directory of its node in which a pod seems to keep its data, as it has no claim.
+/// Returns the host directory in which a pod without PVCs appears to store its data.
 pub fn data_directory(pod: &Pod) -> Option<&str> {
     let volumes = &pod.spec.volumes;
     if volumes.iter().any(|volume| volume.persistent_volume_claim.is_some()) {

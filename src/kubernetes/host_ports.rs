@@ -1,8 +1,7 @@
-//! The ports that a pod binds on its node, also those that the scheduler does not see.
+//! Finds the ports that a pod binds on its node, including those the scheduler cannot see.
 //!
-//! A pod with `hostNetwork` binds what its processes bind. No object states that, so it is read
-//! from what names a port plainly: declared ports, probes, and flags of the command line that say
-//! where to listen. Nothing else is guessed.
+//! A `hostNetwork` pod can bind any port, and no API object records which. They are inferred only
+//! from explicit mentions: declared ports, probes and command-line flags for listen addresses.
 
 use crate::cluster::objects::{Container, PodSpec, PortRef, Probe};
 
@@ -14,17 +13,17 @@ pub struct BoundPort {
     pub port: u16,
     /// `TCP`, `UDP` or `SCTP`.
     pub protocol: String,
-    /// Address; empty means all.
+    /// Bind address. Empty means all addresses.
     pub address: String,
-    /// Where it is known from, as a person would say it.
+    /// Human-readable source of the information.
     pub from: String,
-    /// Whether it is declared, so that the scheduler sees it.
+    /// Whether the port is declared in the pod spec, and so visible to the scheduler.
     pub declared: bool,
 }
 
-/// Every port that pods of this spec bind on their node: once each, by the strongest evidence
-/// (declared, then an argument, then a probe). Without `hostNetwork` these are the declared host
-/// ports.
+/// Returns every port that pods with this spec bind on their node. Each is listed once, with its
+/// most reliable source: a declaration, then an argument, then a probe. Without `hostNetwork`, only
+/// declared host ports count.
 pub fn bound(spec: &PodSpec) -> Vec<BoundPort> {
     let mut bound: Vec<BoundPort> = Vec::new();
     for port in declared(spec) {
@@ -35,7 +34,7 @@ pub fn bound(spec: &PodSpec) -> Vec<BoundPort> {
             from: format!("declared by container {}", port.container),
             declared: true,
         };
-        // The same port on two addresses is two declarations.
+        // The same port on two addresses counts as two bindings.
         if known.port > 0
             && !bound.iter().any(|other| {
                 (other.port, &other.protocol, &other.address)
@@ -83,20 +82,20 @@ pub fn bound(spec: &PodSpec) -> Vec<BoundPort> {
     bound
 }
 
-/// The ports of [`bound`] that the scheduler does not see.
+/// Returns the ports from [`bound`] that the scheduler cannot see.
 pub fn undeclared(spec: &PodSpec) -> Vec<BoundPort> {
     bound(spec).into_iter().filter(|port| !port.declared).collect()
 }
 
-/// Whether two processes on one node cannot both bind these: the same port and protocol, on one
-/// address or with one of them on all.
+/// Returns whether two bindings conflict: they have the same port and protocol, and either the same
+/// address or a wildcard.
 pub fn collide(a: &BoundPort, b: &BoundPort) -> bool {
     a.port == b.port
         && a.protocol == b.protocol
         && (a.address == b.address || a.address.is_empty() || b.address.is_empty())
 }
 
-/// One spelling for each address.
+/// Normalizes an address. Wildcards become the empty string.
 fn normal(host: &str) -> &str {
     match host.trim_start_matches('[').trim_end_matches(']') {
         "0.0.0.0" | "::" | "*" => "",
@@ -105,8 +104,7 @@ fn normal(host: &str) -> &str {
     }
 }
 
-/// Where a probe connects to on the pod's own node. A probe of another host says nothing of this
-/// one.
+/// Returns the address and port that a probe connects to, unless it targets another host.
 fn probed(probe: &Probe, container: &Container) -> Option<(String, u16)> {
     let target =
         [&probe.http_get, &probe.tcp_socket, &probe.grpc].into_iter().find_map(Option::as_ref)?;
@@ -128,7 +126,7 @@ fn loopback(host: &str) -> bool {
     host == "::1" || host.starts_with("127.")
 }
 
-/// The flags of a container's command line with their values: `--flag=value` and `--flag value`.
+/// Parses `--flag=value` and `--flag value` pairs from a container's command line.
 fn flags(container: &Container) -> Vec<(String, String)> {
     let words: Vec<&str> =
         container.command.iter().chain(&container.args).map(String::as_str).collect();
@@ -143,11 +141,11 @@ fn flags(container: &Container) -> Vec<(String, String)> {
     flags
 }
 
-/// The address and port that a flag tells the process to listen on.
+/// Returns the address and port if the flag tells the process where to listen.
 ///
-/// A flag of that kind ends with `port` and has a number, or ends with `endpoint`, `address`,
-/// `addr`, `bind` or `listen` and has `[host]:port`, with a host that is this one. A flag that
-/// names another party is none.
+/// Such a flag either ends in `port` and has a numeric value, or ends in `endpoint`, `address`,
+/// `addr`, `bind` or `listen` and has a local `[host]:port` value. Flags that refer to a remote
+/// peer, such as `--db-port`, are ignored.
 fn listens(flag: &str, value: &str) -> Option<(String, u16)> {
     const OTHERS: &[&str] = &[
         "advertise",

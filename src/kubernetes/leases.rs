@@ -1,7 +1,7 @@
-//! Who holds a lease.
+//! Maps a Lease's `holderIdentity` to a pod or node.
 //!
-//! What stands in `holderIdentity` is the program's own choice: most take the host name, which is
-//! the pod's name or, with `hostNetwork`, the node's, and many add `_` and a UUID
+//! Each program chooses its own identity format. Most use the hostname, which is the pod's name or,
+//! with `hostNetwork`, the node's. Many append `_` and a UUID
 //! (`sigs.k8s.io/controller-runtime/pkg/leaderelection`,
 //! `github.com/kubernetes-csi/csi-lib-utils/leaderelection`).
 
@@ -11,38 +11,37 @@ use crate::cluster::objects::{Lease, Node, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::workloads::WorkloadKey;
 
-/// What the holder identity of a lease is made of.
+/// The format of a Lease's `holderIdentity`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HolderForm {
+    /// `<pod>_<uuid>`.
     PodAndUuid,
     /// The pod's name.
     Pod,
-    /// `<node>_<uuid>`, of the node's name or host name.
+    /// `<node>_<uuid>`, where `<node>` is the node's name or hostname.
     NodeAndUuid,
-    /// The node's host name with everything but letters, digits and `-` replaced by `-`.
+    /// The node's hostname, with each non-alphanumeric character replaced by `-`.
     SanitizedNode,
-    /// Not known: whatever of the above fits, or a pod's address with a port; and only if one thing
-    /// does.
+    /// Any of the above, or `<pod IP>:<port>`. Accepted only if exactly one pod or node matches.
     Unknown,
 }
 
-/// Who holds a lease.
+/// The holder of a Lease.
 #[derive(Clone, Debug)]
 pub enum Holder<'a> {
-    /// Nobody: it was released.
+    /// The Lease was released.
     Released,
-    /// A pod.
     Pod(&'a Pod),
-    /// A process on a node; the pod, where just one candidate runs there.
+    /// A process on this node, and its pod if exactly one candidate runs there.
     Node(&'a str, Option<&'a Pod>),
-    /// Nobody that was found; the reason.
+    /// No unique match was found. Holds the reason.
     Unmatched(String),
-    /// It depends on what was not read.
+    /// The holder depends on objects that were not read.
     Unknown(NotRead),
 }
 
 impl<'a> Holder<'a> {
-    /// The node that the holder runs on, if it is known.
+    /// Returns the holder's node, if known.
     pub fn node(&self) -> Option<&'a str> {
         match self {
             Self::Pod(pod) => pod.node(),
@@ -51,7 +50,7 @@ impl<'a> Holder<'a> {
         }
     }
 
-    /// The pod that holds it, if it is known.
+    /// Returns the holder's pod, if known.
     pub fn pod(&self) -> Option<&'a Pod> {
         match self {
             Self::Pod(pod) => Some(pod),
@@ -61,9 +60,10 @@ impl<'a> Holder<'a> {
     }
 }
 
-/// Who holds the lease, by pods of the lease's own namespace and by nodes. `candidate` tells the
-/// pods that take part in its election; it is asked only to find the pod on a node that is known by
-/// name.
+/// Resolves the Lease's holder among the nodes and the pods in the Lease's namespace.
+///
+/// `candidate` selects the pods that take part in the election. It is only used to find the pod
+/// when the identity names a node.
 pub fn holder<'a>(
     snapshot: &'a Snapshot,
     lease: &Lease,
@@ -100,7 +100,7 @@ pub fn holder<'a>(
     }
 }
 
-/// The workload whose pod held the lease, where that pod is gone and the workload still runs.
+/// Returns the workload whose pod held the Lease, if that pod is gone but the workload still runs.
 pub fn former_holder(snapshot: &Snapshot, lease: &Lease) -> Option<WorkloadKey> {
     let namespace = lease.metadata.namespace.as_str();
     if !matches!(holder(snapshot, lease, HolderForm::Unknown, &|_| false), Holder::Unmatched(_)) {
@@ -126,7 +126,7 @@ pub fn former_holder(snapshot: &Snapshot, lease: &Lease) -> Option<WorkloadKey> 
     made(identity).or_else(|| made(before_uuid(identity)?))
 }
 
-/// Something that an identity may name.
+/// A pod or node that matches a holder identity.
 enum Match<'a> {
     Pod(&'a Pod),
     Node(&'a str),
@@ -138,8 +138,7 @@ fn pods_named<'a>(
     name: Option<&str>,
 ) -> Result<Vec<Match<'a>>, NotRead> {
     let Some(name) = name else { return Ok(Vec::new()) };
-    // A pod's name is its own proof: no other has it. A name that was cut to fit a host name can be
-    // shared.
+    // An exact pod name is unique. A name truncated to hostname length may match several pods.
     if let Some(pod) = snapshot.pods.find(namespace, name) {
         return Ok(vec![Match::Pod(pod)]);
     }
@@ -147,7 +146,7 @@ fn pods_named<'a>(
     Ok(pods.iter().filter(|pod| host_name(&pod.metadata.name) == name).map(Match::Pod).collect())
 }
 
-/// The host name that the kubelet makes of a pod's name (`pkg/kubelet/kubelet_pods.go`,
+/// Returns the hostname that the kubelet derives from a pod name (`pkg/kubelet/kubelet_pods.go`,
 /// `truncatePodHostnameIfNeeded`).
 fn host_name(name: &str) -> &str {
     name.get(..63).map_or(name, |cut| cut.trim_end_matches(['-', '.']))
@@ -165,7 +164,8 @@ fn nodes_named<'a>(
             .filter(|node| names(node).any(|name| same(name, wanted)))
             .map(|node| Match::Node(&node.metadata.name))
             .collect()),
-        // The pods name nodes too; what they do not name may still be one.
+        // Fall back to the node names in pod specs. That list is incomplete, so finding no match
+        // proves nothing.
         Err(missing) => {
             let mut found: Vec<&str> = snapshot
                 .pods
@@ -185,7 +185,7 @@ fn nodes_named<'a>(
     }
 }
 
-/// What a process on the node may call it: the node's name and its host name.
+/// Returns the node's name and hostnames, any of which a process on it may use as its identity.
 fn names(node: &Node) -> impl Iterator<Item = &str> {
     let label = node.metadata.labels.text("kubernetes.io/hostname");
     let addresses = node
@@ -197,8 +197,8 @@ fn names(node: &Node) -> impl Iterator<Item = &str> {
     std::iter::once(node.metadata.name.as_str()).chain(label).chain(addresses)
 }
 
-/// As `csi-lib-utils` writes a name into a lease (`leaderelection/leader_election.go`,
-/// `sanitizeName`; a trailing `-` gains an `X`).
+/// Sanitizes a name for a Lease as `csi-lib-utils` does, including the `X` that it appends after a
+/// trailing `-` (`leaderelection/leader_election.go`, `sanitizeName`).
 pub fn sanitized(name: &str) -> String {
     let mut text: String = name
         .chars()
@@ -210,7 +210,7 @@ pub fn sanitized(name: &str) -> String {
     text
 }
 
-/// Whether [`sanitized`] gives this text, but for the case of its letters.
+/// Returns whether [`sanitized`] turns `name` into `text`, ignoring case and without allocating.
 fn sanitizes_to(name: &str, text: &str) -> bool {
     let mut left = text.chars();
     let mut last = None;
@@ -234,12 +234,12 @@ fn address(identity: &str) -> Option<&str> {
     Some(host.trim_matches(['[', ']'])).filter(|host| !host.is_empty())
 }
 
-/// Indexes of leases, by what the identities of their holders are made of, in lower case.
+/// Index from the lowercased parts of holder identities to positions in a list of Leases.
 #[derive(Debug)]
 pub struct ByHolder(HashMap<String, Vec<usize>>);
 
 impl ByHolder {
-    /// Looks at each lease once.
+    /// Builds the index.
     pub fn new(leases: &[Lease]) -> Self {
         let mut known: HashMap<String, Vec<usize>> = HashMap::new();
         for (index, lease) in leases.iter().enumerate() {
@@ -252,8 +252,8 @@ impl ByHolder {
         Self(known)
     }
 
-    /// The leases that one of the pods may hold. Of the others [`holder`] gives neither one of them
-    /// nor a node of theirs.
+    /// Returns the Leases that one of the pods may hold. For any other Lease, [`holder`] returns
+    /// neither one of these pods nor one of their nodes.
     pub fn of<'a>(
         &self,
         snapshot: &Snapshot,
@@ -279,6 +279,7 @@ impl ByHolder {
     }
 }
 
+/// Matches an identity of unknown format against pod names, pod IPs and node names.
 fn anything<'a>(
     snapshot: &'a Snapshot,
     namespace: &str,
@@ -299,7 +300,8 @@ fn anything<'a>(
             name.eq_ignore_ascii_case(wanted) || sanitizes_to(name, wanted)
         }) {
             Ok(nodes) => found.extend(nodes),
-            // A pod that fits is enough where no node can be told; nothing that fits is not.
+            // If the nodes were not read, accept a matching pod, but do not conclude that nothing
+            // matches.
             Err(missing) if found.is_empty() => return Err(missing),
             Err(_) => {}
         }
@@ -307,8 +309,8 @@ fn anything<'a>(
     Ok(found)
 }
 
-/// The candidates that run on the node: of the lease's namespace alone where only its pods were
-/// read, none where neither those nor the node's were.
+/// Returns the election candidates on a node. If the node's pods were not all read, only the
+/// Lease's namespace is searched. If that was not read either, the result is empty.
 pub fn candidates<'a>(
     snapshot: &'a Snapshot,
     lease: &Lease,
@@ -322,8 +324,8 @@ pub fn candidates<'a>(
     snapshot.pods.seen_on(node).filter(counts).filter(move |pod| !pod.finished() && candidate(pod))
 }
 
-/// The one candidate that runs on the node; `None` where there are several, none, or the pods were
-/// not read.
+/// Returns the only candidate on the node, or `None` if there are several, there are none, or the
+/// pods were not read.
 fn only_candidate<'a>(
     snapshot: &'a Snapshot,
     lease: &Lease,
@@ -334,15 +336,14 @@ fn only_candidate<'a>(
     pods.next().filter(|_| pods.next().is_none())
 }
 
-/// Whether the lease has run out: nobody renewed it for longer than it lasts. `None` without a
-/// capture time or a renewal.
+/// Returns whether the Lease has expired, or `None` if the snapshot time or `renewTime` is missing.
 pub fn stale(snapshot: &Snapshot, lease: &Lease) -> Option<bool> {
     let age = age_seconds(snapshot, lease)?;
     Some(age > lease.spec.lease_duration_seconds)
 }
 
-/// Seconds since the last renewal, by the API server's clock; `None` without a capture time or a
-/// renewal.
+/// Returns the seconds since the last renewal by the API server's clock, or `None` if the snapshot
+/// time or `renewTime` is missing.
 pub fn age_seconds(snapshot: &Snapshot, lease: &Lease) -> Option<i64> {
     Some(snapshot.observed_at?.duration_since(lease.spec.renew_time.get()?).as_secs())
 }

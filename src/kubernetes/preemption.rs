@@ -1,5 +1,8 @@
-//! Which pods of a lower priority give way to one that finds no place
-//! (`pkg/scheduler/framework/plugins/defaultpreemption`, `pkg/scheduler/framework/preemption`).
+//! Scheduler preemption: which lower-priority pods are deleted to make room for an unschedulable
+//! pod (`pkg/scheduler/framework/plugins/defaultpreemption`, `pkg/scheduler/framework/preemption`).
+//!
+//! [`preemption_candidates`] finds the nodes where preemption could help, [`victims`] selects the
+//! pods to delete on each, and [`best`] ranks the results.
 
 use jiff::Timestamp;
 
@@ -9,51 +12,49 @@ use super::versions::PREEMPTION_HEEDS_EMPTY;
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{PodDisruptionBudget, PodSpec};
 
-/// A budget, and how many disruptions it allows now.
+/// A PDB and the number of disruptions it currently allows.
 pub type Guard<'a> = (&'a PodDisruptionBudget, i64);
 
-/// A node on which a pod would fit, and who would have to go for it.
+/// A node on which the pod fits after preemption, and the pods that must be preempted.
 #[derive(Clone, Debug)]
 pub struct Way<'a> {
-    /// Index of the node.
     pub node: NodeId,
-    /// Who goes, most important first; never empty.
+    /// Pods to preempt, highest priority first. Never empty.
     pub victims: Vec<Occupant<'a>>,
-    /// How many of them a budget would rather keep.
+    /// Number of victims whose removal violates a PDB.
     pub violations: usize,
-    /// Since when the longest running of the most important victims runs; `None` where that is not
-    /// known.
+    /// Earliest start time among the highest-priority victims, if known.
     since: Option<Timestamp>,
 }
 
-/// What decides over preemption besides the placement.
+/// Inputs to preemption other than the placement.
 pub struct Rules<'r, 'a> {
-    /// The priority of the pod that finds no place.
+    /// Priority of the unschedulable pod.
     pub priority: i64,
-    /// The budgets that may be over victims.
+    /// PDBs that may cover victims.
     pub guards: &'r [Guard<'a>],
-    /// Since when a pod runs, where that is known.
+    /// Returns a pod's start time, if known.
     pub since: &'r dyn Fn(&Occupant<'a>) -> Option<Timestamp>,
-    /// Whether a node takes the pod by what the filters say.
+    /// Returns whether a filter result counts as a fit.
     pub takes: &'r dyn Fn(&Decision) -> bool,
 }
 
-/// The highest priority that a class of a user can give (`pkg/apis/scheduling/types.go`,
+/// Highest priority that a user-defined PriorityClass can have (`pkg/apis/scheduling/types.go`,
 /// HighestUserDefinablePriority).
 pub const HIGHEST: i64 = 1_000_000_000;
 
-/// The priority of a pod (`k8s.io/component-helpers/scheduling/corev1/helpers.go`, PodPriority).
+/// Returns a pod's priority (`k8s.io/component-helpers/scheduling/corev1/helpers.go`, PodPriority).
 pub fn priority(spec: &PodSpec) -> i64 {
     spec.priority.unwrap_or(0)
 }
 
-/// Whether a pod may preempt others at all (PodEligibleToPreemptOthers).
+/// Returns whether a pod's policy allows it to preempt others (PodEligibleToPreemptOthers).
 pub fn may_preempt(spec: &PodSpec) -> bool {
     spec.preemption_policy.as_deref() != Some("Never")
 }
 
-/// The nodes that refuse the pod for a reason that preemption can remove, and that have pods of a
-/// lower priority.
+/// Returns the nodes that run lower-priority pods and reject the pod for a reason that preemption
+/// can resolve.
 pub fn preemption_candidates(
     placement: &Placement<'_>,
     decisions: &[Decision],
@@ -72,9 +73,12 @@ pub fn preemption_candidates(
         .collect()
 }
 
-/// Who would have to go for the pod on one of the preemption candidates; `None` where it does not fit
-/// even so (SelectVictimsOnNode). Of victims alike in priority and age either may be reprieved
-/// first: `reversed` takes the other.
+/// Selects the pods to preempt on a candidate node, or returns `None` if preemption does not make
+/// the pod fit (SelectVictimsOnNode).
+///
+/// Removes all lower-priority pods, then adds each back (reprieves it) if the pod still fits. Pods
+/// with equal priority and age may be reprieved in either order, and `reversed` selects the other
+/// one.
 pub fn victims<'a>(
     placement: &Placement<'a>,
     pod: &Incoming<'a>,
@@ -99,7 +103,7 @@ pub fn victims<'a>(
     if reversed {
         potential.reverse();
     }
-    // Most important first; among equals the older one. What has no age has just been made.
+    // Sort by descending priority, then oldest first. A pod without a start time was just created.
     potential.sort_by_key(|occupant| {
         let since = (rules.since)(occupant);
         (std::cmp::Reverse(priority(occupant.spec)), since.is_none(), since)
@@ -108,6 +112,7 @@ pub fn victims<'a>(
     let (violating, others) = violating(&potential, rules.guards, empty_counts);
     let mut victims = Vec::new();
     let mut violations = 0;
+    // Upstream reprieves PDB-protected pods first, but still preempts them if it has to.
     for (occupant, violates) in violating
         .into_iter()
         .map(|occupant| (occupant, true))
@@ -134,9 +139,10 @@ pub fn victims<'a>(
     })
 }
 
-/// Splits pods by whether their budgets would be violated (filterVictimsWithPDBViolation). Unless
-/// `empty_counts`, an empty selector matches nothing here, against what the eviction API takes it to
-/// match, and nothing matches a pod without labels.
+/// Partitions pods by whether preempting them violates a PDB (filterVictimsWithPDBViolation).
+///
+/// Unless `empty_counts` is set, an empty selector matches no pod, unlike in the eviction API, and
+/// a pod without labels matches no PDB.
 fn violating<'a>(
     pods: &[Occupant<'a>],
     guards: &[Guard<'a>],
@@ -160,12 +166,14 @@ fn violating<'a>(
     })
 }
 
-/// The ways of which the scheduler takes one: by fewest budgets violated, the lowest of the highest
-/// priorities, the lowest sum of priorities, the fewest victims, and the youngest of the most
-/// important (pickOneNodeForPreemption).
+/// Returns the candidates that tie for the scheduler's choice (pickOneNodeForPreemption). In order,
+/// it prefers the fewest PDB violations, the lowest maximum victim priority, the lowest sum of
+/// priorities, the fewest victims, and the latest start of the highest-priority victims.
 pub fn best(ways: Vec<Way<'_>>) -> Vec<Way<'_>> {
     let rank = |way: &Way<'_>| {
         let priorities = || way.victims.iter().map(|victim| i128::from(priority(victim.spec)));
+        // Upstream adds 2^31 to each priority, so that extra victims with negative priorities do
+        // not lower the sum.
         (
             way.violations,
             priorities().max(),
@@ -177,7 +185,7 @@ pub fn best(ways: Vec<Way<'_>>) -> Vec<Way<'_>> {
         return Vec::new();
     };
     let mut best: Vec<Way<'_>> = ways.into_iter().filter(|way| rank(way) == least).collect();
-    // One whose age is not known may be the youngest.
+    // A victim with an unknown start time could be the youngest, so the tie stands.
     if best.iter().all(|way| way.since.is_some()) {
         let youngest = best.iter().filter_map(|way| way.since).max();
         best.retain(|way| way.since == youngest);
@@ -193,7 +201,7 @@ mod tests {
     use crate::cluster::snapshot::Snapshot;
     use crate::kubernetes::testing::snapshot;
 
-    /// Nodes of four cores, and pods as `name@node priority cpu minute`.
+    /// Builds a cluster of four-core nodes. Pods are written as `name@node priority cpu minute`.
     fn cluster(nodes: &[&str], pods: &[&str], budget: &str) -> Snapshot {
         let mut text = String::new();
         for node in nodes {
@@ -222,7 +230,7 @@ mod tests {
         snapshot(&text)
     }
 
-    /// Where a pod of priority 100 preempts whom: `node: names`.
+    /// Returns the preemption choices of a pod with priority 100, each as `node: victims`.
     fn said(snapshot: &Snapshot, cpu: i64) -> Vec<String> {
         let pod: Pod = serde_yaml::from_str(&format!(
             "{{metadata: {{namespace: d}}, spec: {{containers: [{{name: c, resources: {{requests: \
@@ -292,7 +300,7 @@ mod tests {
         assert_eq!(said(&cluster(&nodes, &pods, "{matchLabels: {app: x}}"), 4), ["b: y"]);
         assert_eq!(said(&cluster(&nodes, &pods, "{}"), 4), ["a: x"]);
         assert_eq!(said(&cluster(&nodes[..1], &pods[..1], "{matchLabels: {app: x}}"), 4), ["a: x"]);
-        // One that allows a disruption, or is over pods of another namespace, keeps nobody.
+        // A PDB that allows a disruption, or is in another namespace, protects nothing.
         let guarded = |namespace: &str, allowed: i64| {
             let mut read = cluster(&nodes, &pods, "");
             let text = format!(
@@ -307,7 +315,7 @@ mod tests {
         assert_eq!(guarded("d", 0), ["b: y"]);
         assert_eq!(guarded("d", 1), ["a: x"]);
         assert_eq!(guarded("e", 0), ["a: x"]);
-        // On one node it is spared before one of a higher priority.
+        // On one node, a PDB-protected pod is reprieved before a higher-priority one.
         let beside = cluster(&["a"], &["x@a 10 2 00", "y@a 50 2 00"], "{matchLabels: {app: x}}");
         assert_eq!(said(&beside, 2), ["a: y"]);
     }
@@ -342,7 +350,7 @@ mod tests {
         assert_eq!(preemption_candidates(&with("{}", 4)), [NodeId::from(0)]);
         assert_eq!(preemption_candidates(&with("{}", 2)), []);
         assert_eq!(preemption_candidates(&with("{unschedulable: true}", 4)), []);
-        // Whatever words a taint is made of.
+        // The wording of a taint must not affect the result.
         assert_eq!(
             preemption_candidates(&with(
                 "{taints: [{key: team, value: reports, effect: NoSchedule}]}",

@@ -4,38 +4,39 @@ use crate::cluster::objects::QuantityText;
 
 const NANO: i128 = 1_000_000_000;
 
-/// Upstream caps a binary quantity here, and works with 64 bits; nothing real comes near.
+/// Largest representable amount. Upstream uses 64 bits and caps binary quantities at this value.
+/// Real quantities are far smaller.
 const LARGEST: i128 = i64::MAX as i128 * NANO;
 
-/// An amount of a resource, in billionths of its unit (cores, bytes, pieces).
+/// A resource amount, in billionths of its unit (cores, bytes or items).
 ///
-/// A finer amount is rounded up in magnitude, as upstream does; one beyond 2⁶³−1 units is capped.
+/// As upstream, finer amounts are rounded away from zero. Amounts above 2⁶³−1 units are capped.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Quantity(i128);
 
-/// Text that is no quantity.
+/// The error for text that is not a valid quantity.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("`{0}` is not a resource quantity")]
 pub struct QuantityError(pub String);
 
 impl Quantity {
-    /// Whole units, rounded up (`Value`).
+    /// Returns the amount in whole units, rounded up (`Value`).
     pub fn value(self) -> i128 {
         ceil_away(self.0, NANO)
     }
 
-    /// Thousandths, rounded up (`MilliValue`).
+    /// Returns the amount in thousandths, rounded up (`MilliValue`).
     pub fn milli(self) -> i128 {
         ceil_away(self.0, NANO / 1000)
     }
 
-    /// The sum, capped.
+    /// Adds two quantities, saturating.
     #[must_use]
     pub fn plus(self, other: Self) -> Self {
         Self(self.0.saturating_add(other.0).clamp(-LARGEST, LARGEST))
     }
 
-    /// The difference, capped.
+    /// Subtracts a quantity, saturating.
     #[must_use]
     pub fn minus(self, other: Self) -> Self {
         self.plus(Self(-other.0))
@@ -46,8 +47,8 @@ impl Quantity {
 }
 
 impl std::fmt::Display for Quantity {
-    /// As people write it: whole units, in the largest power of 1024 that leaves a whole number, or
-    /// the largest fraction that does.
+    /// Formats whole amounts with the largest exact binary suffix, and fractional amounts with the
+    /// largest exact decimal suffix.
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         if self.0 % NANO != 0 {
             let fractions = [(NANO / 1000, "m"), (NANO / 1_000_000, "u")];
@@ -69,7 +70,7 @@ fn ceil_away(amount: i128, unit: i128) -> i128 {
     amount / unit + if amount % unit == 0 { 0 } else { amount.signum() }
 }
 
-/// The factor that a suffix stands for: a power of ten, or a power of two.
+/// The multiplier of a suffix, as a power of ten or of two.
 enum Factor {
     Ten(i64),
     Two(u32),
@@ -140,17 +141,17 @@ fn parse(text: &str) -> Option<Quantity> {
     Some(Quantity(if negative { -magnitude } else { magnitude }))
 }
 
-/// `0.digits` × 10^`point` × `unit`, rounded up, and capped at [`LARGEST`].
+/// Computes `0.digits` × 10^`point` × `unit`, rounded up and capped at [`LARGEST`].
 fn scale(digits: &[i128], point: i64, unit: i128) -> i128 {
-    // No further power of ten than this changes a capped or a rounded number.
+    // Beyond this many powers of ten, the result is already capped or fully rounded.
     const FAR: usize = 64;
     let before = usize::try_from(point).unwrap_or(0).min(digits.len().saturating_add(FAR));
     let mut whole: i128 = 0;
     for index in 0..before {
         whole = (whole * 10 + digits.get(index).unwrap_or(&0)).min(LARGEST);
     }
-    // Rounding down at each digit from the right rounds down once; a remainder anywhere means that
-    // it was not exact.
+    // Truncating at each digit from the right equals truncating once. Any remainder means that the
+    // result is inexact and must be rounded up.
     let gap = usize::try_from(point.min(0).unsigned_abs()).unwrap_or(FAR).min(FAR);
     let mut part: i128 = 0;
     let mut inexact = false;

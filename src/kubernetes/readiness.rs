@@ -1,30 +1,34 @@
-//! Readiness gates: a pod is Ready only once somebody has set a condition of it
+//! Detects replacement pods that can never become Ready, because of a readiness gate or a broken
+//! container configuration.
+//!
+//! A pod with a readiness gate is Ready only after a controller sets the gate's condition
 //! (`pkg/kubelet/status/generate.go`, GeneratePodReadyCondition).
 
 use crate::cluster::objects::{Deployment, Pod, PodSpec};
 use crate::cluster::snapshot::Snapshot;
 
-/// What the condition of a gate begins with, and the Deployment of the controller that sets it
+/// Prefixes of known gate conditions, each with the Deployment that sets it
 /// (`kubernetes-sigs/aws-load-balancer-controller`, TargetHealthPodConditionTypePrefix).
 const SETTERS: [(&str, &str); 2] = [
     ("target-health.elbv2.k8s.aws", "aws-load-balancer-controller"),
     ("target-health.alb.ingress.k8s.aws", "aws-load-balancer-controller"),
 ];
 
-/// The label by which charts name what they deploy.
+/// Label that Helm charts use for the application name.
 const NAME: &str = "app.kubernetes.io/name";
 
 /// Why new pods do not become Ready.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NeverReady {
     pub reason: String,
-    /// What has to be repaired, and its namespace.
+    /// The component that needs repair, which is in `namespace`.
     pub broken: String,
     pub namespace: String,
 }
 
-/// Why a new pod does not become Ready: the controller that sets a gate of it is away. One that is
-/// not known, or runs outside of the cluster, is taken to be there, as it made the others Ready.
+/// Returns why a new pod cannot become Ready, if the controller that sets one of its readiness
+/// gates is down. Unknown and out-of-cluster controllers are assumed to work, because they made the
+/// existing pods Ready.
 pub fn gate_without_setter(snapshot: &Snapshot, spec: &PodSpec) -> Option<NeverReady> {
     spec.readiness_gates.iter().find_map(|gate| {
         let condition = &gate.condition_type;
@@ -42,9 +46,10 @@ pub fn gate_without_setter(snapshot: &Snapshot, spec: &PodSpec) -> Option<NeverR
     })
 }
 
-/// Why a new pod does not start: the kubelet cannot configure the containers of another pod of its
-/// template, as a Secret or ConfigMap is missing, say. That is so on every node, and the pods that
-/// run were started before (`pkg/kubelet/kuberuntime/kuberuntime_container.go`, startContainer).
+/// Returns why a new pod cannot start, if another pod of its template is in
+/// `CreateContainerConfigError`, for example because a Secret or ConfigMap is missing. The error
+/// occurs on every node, and the running pods started before it arose
+/// (`pkg/kubelet/kuberuntime/kuberuntime_container.go`, startContainer).
 pub fn unconfigurable<'p>(mut of_template: impl Iterator<Item = &'p Pod>) -> Option<NeverReady> {
     const REASON: &str = "CreateContainerConfigError";
     let pod = of_template.find(|pod| {
@@ -91,7 +96,7 @@ mod tests {
             (setter("alb", 1, 1, 0), true),
             (setter("alb", 0, 0, 0), true),
             (setter("alb", 2, 2, 1), false),
-            // Some files lack what became of it.
+            // A manifest may have no status.
             (setter("alb", 1, 0, 0), false),
             ([setter("alb", 1, 1, 0), setter("other", 1, 1, 1)].concat(), false),
             (String::new(), false),

@@ -6,20 +6,19 @@ use crate::cluster::objects::{
     SelectorRequirement, StringMap,
 };
 
-/// A selector that does not parse.
+/// The error for a selector that cannot be parsed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("cannot read the selector `{selector}`: {reason}")]
 pub struct SelectorError {
-    /// The text as given.
+    /// The original selector text.
     pub selector: String,
-    /// What is wrong with it.
     pub reason: String,
 }
 
-/// Whether a requirement holds for a value, or for its absence.
+/// Returns whether a label value satisfies a requirement. `value` is `None` if the key is absent.
 ///
-/// `NotIn` and `DoesNotExist` hold for an absent key; `Gt` and `Lt` compare 64-bit integers; an
-/// unknown operator never holds.
+/// `NotIn` and `DoesNotExist` match an absent key. `Gt` and `Lt` compare 64-bit integers. An
+/// unknown operator never matches.
 fn holds(requirement: &SelectorRequirement, value: Option<&str>) -> bool {
     let listed =
         || value.is_some_and(|value| requirement.values.iter().any(|listed| listed == value));
@@ -49,20 +48,20 @@ fn all_hold(requirements: &[SelectorRequirement], labels: &StringMap) -> bool {
     requirements.iter().all(|requirement| holds(requirement, labels.text(&requirement.key)))
 }
 
-/// Whether labels have all that is wanted, each with its value.
+/// Returns whether `labels` contains every key and value in `wanted`.
 pub fn all_equal(wanted: &StringMap, labels: &StringMap) -> bool {
     wanted.iter().all(|(key, value)| labels.get(key) == Some(value))
 }
 
-/// Whether labels match a selector. An empty selector matches everything.
+/// Returns whether labels match a selector. An empty selector matches everything.
 ///
-/// What an absent selector means is the caller's rule. A requirement that the API server would
-/// refuse (an unknown operator, `In` without values) matches nothing.
+/// The caller decides what a missing selector means. A requirement that the API server would
+/// reject, such as an unknown operator or `In` without values, matches nothing.
 pub fn matches(selector: &LabelSelector, labels: &StringMap) -> bool {
     let valid = |requirement: &SelectorRequirement| match requirement.operator {
         SelectorOperator::In | SelectorOperator::NotIn => !requirement.values.is_empty(),
         SelectorOperator::Exists | SelectorOperator::DoesNotExist => requirement.values.is_empty(),
-        // Parsed selectors have these; label selectors of objects cannot.
+        // These occur only in selectors parsed from text, never in API objects.
         SelectorOperator::Gt | SelectorOperator::Lt => true,
         SelectorOperator::Unknown => false,
     };
@@ -71,18 +70,18 @@ pub fn matches(selector: &LabelSelector, labels: &StringMap) -> bool {
         && all_hold(&selector.match_expressions, labels)
 }
 
-/// Whether a selector says nothing at all.
+/// Returns whether a selector has no requirements.
 pub fn empty(selector: &LabelSelector) -> bool {
     selector.match_labels.is_empty() && selector.match_expressions.is_empty()
 }
 
-/// Whether a node matches a node selector: terms are ORed, the requirements of a term ANDed, and a
-/// term with none matches nothing.
+/// Returns whether a node matches a node selector. Terms are ORed, the requirements of a term are
+/// ANDed, and an empty term matches nothing.
 pub fn matches_node(selector: &NodeSelector, node: &Node) -> bool {
     matches_node_labels(selector, &node.metadata.name, &node.metadata.labels)
 }
 
-/// The same for a node's labels, and its name where `matchFields` may mean it.
+/// Like [`matches_node`], but takes the node's labels and, for `matchFields`, its name.
 pub fn matches_node_labels(selector: &NodeSelector, name: &str, labels: &StringMap) -> bool {
     selector.node_selector_terms.iter().any(|term| matches_term(term, name, labels))
 }
@@ -91,7 +90,7 @@ fn matches_term(term: &NodeSelectorTerm, name: &str, labels: &StringMap) -> bool
     if term.match_expressions.is_empty() && term.match_fields.is_empty() {
         return false;
     }
-    // One requirement that does not parse spoils its term (nodeSelectorRequirementsAsSelector).
+    // One invalid requirement makes its whole term fail (nodeSelectorRequirementsAsSelector).
     let valid = term.match_expressions.iter().all(|requirement| match requirement.operator {
         SelectorOperator::In | SelectorOperator::NotIn => !requirement.values.is_empty(),
         SelectorOperator::Exists | SelectorOperator::DoesNotExist => requirement.values.is_empty(),
@@ -100,8 +99,8 @@ fn matches_term(term: &NodeSelectorTerm, name: &str, labels: &StringMap) -> bool
         }
         SelectorOperator::Unknown => false,
     });
-    // A field other than the name has the empty value (nodeSelectorRequirementsAsFieldSelector,
-    // `k8s.io/apimachinery/pkg/fields`).
+    // Any field other than the name evaluates to the empty string
+    // (nodeSelectorRequirementsAsFieldSelector, `k8s.io/apimachinery/pkg/fields`).
     let fields = term.match_fields.iter().all(|requirement| {
         let value = if requirement.key == "metadata.name" { name } else { "" };
         match (requirement.operator, requirement.values.as_slice()) {
@@ -113,7 +112,7 @@ fn matches_term(term: &NodeSelectorTerm, name: &str, labels: &StringMap) -> bool
     valid && fields && all_hold(&term.match_expressions, labels)
 }
 
-/// What the preferred terms that a node matches weigh together
+/// Returns the total weight of the preferred terms that a node matches
 /// (`pkg/scheduler/framework/plugins/nodeaffinity`, Score).
 pub fn preference(affinity: &NodeAffinity, node: &Node) -> i64 {
     let terms = affinity.preferred_during_scheduling_ignored_during_execution.iter();
@@ -123,10 +122,10 @@ pub fn preference(affinity: &NodeAffinity, node: &Node) -> i64 {
         .sum()
 }
 
-/// Parses a selector given as text, such as `a=b,c!=d,e in (x,y),!f,g`.
+/// Parses a selector such as `a=b,c!=d,e in (x,y),!f,g`.
 ///
 /// # Errors
-/// What is wrong with the text.
+/// Fails on invalid syntax, or an invalid label key or value.
 pub fn parse(text: &str) -> Result<LabelSelector, SelectorError> {
     let requirements = Parser { tokens: tokens(text), position: 0 }.requirements();
     match requirements {
@@ -137,7 +136,7 @@ pub fn parse(text: &str) -> Result<LabelSelector, SelectorError> {
     }
 }
 
-/// Splits at operators, brackets, commas and white space; `==` and `!=` are one token.
+/// Splits at operators, parentheses, commas and whitespace. `==` and `!=` are single tokens.
 fn tokens(text: &str) -> Vec<&str> {
     let mut tokens = Vec::new();
     let mut rest = text.trim_start();
@@ -231,7 +230,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// One value; a missing one is the empty value.
+    /// Parses one value. A missing value is the empty string.
     fn value(&mut self) -> Result<String, String> {
         let value = match self.peek() {
             None | Some("," | ")") => "",
@@ -266,7 +265,7 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// A label key: an optional DNS subdomain and `/`, and a name
+/// Validates a label key, which is a name with an optional DNS subdomain prefix and `/`
 /// (`k8s.io/apimachinery/pkg/api/validate/content/kube.go`).
 fn check_key(key: &str) -> Result<(), String> {
     let (prefix, name) = match key.split_once('/') {

@@ -1,9 +1,10 @@
-//! What the surge pods of a rollout run into (`pkg/controller/deployment/rolling.go`).
+//! Predicts whether the surge pods of a rolling update can start
+//! (`pkg/controller/deployment/rolling.go`).
 //!
-//! A rollout first makes `maxSurge` pods more than are wanted, beside the old ones. Where these
-//! need a port of the node, they find it taken by an old one, or by whatever else binds it there: a
-//! DaemonSet's pod, a static pod, a tenant's. Where the old ones keep the new one from every node
-//! and none of them may go first, the rollout never gets on.
+//! A rollout first creates `maxSurge` extra pods while the old ones still run. A surge pod that
+//! needs a host port may find it bound by an old pod or by any other pod on the node, such as a
+//! DaemonSet pod, a static pod or a tenant's pod. If the old pods keep the new one off every node
+//! and none of them may be deleted first, the rollout deadlocks.
 
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{DaemonSet, Deployment, IntOrPercent, Pod, PodSpec};
@@ -15,53 +16,53 @@ use super::host_ports::{self, BoundPort};
 use super::preemption;
 use super::scheduling::{self, Decision, Incoming, Occupant, Placement};
 
-/// Label by which the pods of a Deployment's revisions differ.
+/// Label that distinguishes the pods of a Deployment's revisions.
 const REVISION: &str = "pod-template-hash";
 
-/// How a rollout of a Deployment begins.
+/// The predicted outcome of the first step of a Deployment's rollout.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Surge {
-    /// Nothing is known to be in the way of its first pods, or an old pod goes before a new one
-    /// comes.
+    /// Nothing is known to block the first new pods, or an old pod is deleted first.
     Free,
-    /// A pod of it may go where its port is taken.
+    /// A surge pod may find its host port in use.
     Collides(Collision),
-    /// No node takes its first pod while the old ones are there, and none of them goes before it is
-    /// Ready: why, by node.
+    /// The first new pod fits no node while the old pods run, and no old pod is deleted before it
+    /// is Ready. Holds each node's name and rejection reason.
     Stalls(Vec<(String, String)>),
-    /// What was not read, or cannot be decided, and would decide it.
+    /// The outcome depends on missing or undecidable data, described by the string.
     Unknown(String),
 }
 
-/// A surge pod and the ports that it finds taken.
+/// A host port conflict of a surge pod.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Collision {
-    /// Whether it crash-loops, as the scheduler does not see the port; else it stays Pending.
+    /// Whether the pod crash-loops because the scheduler cannot see the port. Otherwise it stays
+    /// Pending.
     pub crashes: bool,
-    /// Whether every node that it may go to has the port taken; else some.
+    /// Whether the port is in use on every eligible node, rather than on only some.
     pub certain: bool,
-    /// Who has the port on the nodes that it may go to, or would go to but for the port; by node
-    /// and pod.
+    /// Pods that hold the port on nodes that are eligible apart from the port, sorted by node and
+    /// pod.
     pub taken: Vec<Taken>,
 }
 
-/// A port that a pod has on a node.
+/// A host port held by a pod.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Taken {
     pub node: String,
-    /// Namespace of the pod that has it.
+    /// Namespace of the pod.
     pub namespace: String,
-    /// Name of the pod that has it.
+    /// Name of the pod.
     pub pod: String,
-    /// Whether that is a pod of the same Deployment; also another surge pod, which has no name yet.
+    /// Whether the pod belongs to the same Deployment. That includes other surge pods, which have
+    /// no name yet.
     pub sibling: bool,
-    /// The port, as that pod binds it.
+    /// The pod's binding of the port.
     pub port: BoundPort,
 }
 
-/// Pods that a rollout may make beyond the wanted ones, and pods that it lets be missing
-/// (`pkg/controller/deployment/util`, ResolveFenceposts). `None` where a share does not parse, or
-/// for `Recreate`.
+/// Resolves `maxSurge` and `maxUnavailable` to pod counts (`pkg/controller/deployment/util`,
+/// ResolveFenceposts). Returns `None` for `Recreate` or an invalid percentage.
 pub fn fenceposts(deployment: &Deployment) -> Option<(i64, i64)> {
     let strategy = &deployment.spec.strategy;
     if !matches!(strategy.kind.as_str(), "" | "RollingUpdate") {
@@ -76,6 +77,8 @@ pub fn fenceposts(deployment: &Deployment) -> Option<(i64, i64)> {
             Some(percent.checked_mul(wanted)?.checked_add(up)?.div_euclid(100))
         }
     };
+    // `maxSurge` rounds up and `maxUnavailable` rounds down. If both come to zero, upstream allows
+    // one unavailable pod so that the rollout can progress.
     match (
         part(&strategy.rolling_update.max_surge, 99)?,
         part(&strategy.rolling_update.max_unavailable, 0)?,
@@ -85,8 +88,8 @@ pub fn fenceposts(deployment: &Deployment) -> Option<(i64, i64)> {
     }
 }
 
-/// The nodes with the pods of one namespace alone: made once for all who ask for the same namespace
-/// in turn.
+/// Cache of a placement that contains only one namespace's pods. Consecutive requests for the same
+/// namespace reuse it.
 #[derive(Debug)]
 pub struct Alone<'a> {
     vacant: Placement<'a>,
@@ -94,7 +97,7 @@ pub struct Alone<'a> {
 }
 
 impl<'a> Alone<'a> {
-    /// Of no namespace yet.
+    /// Creates an empty cache.
     pub fn new(snapshot: &'a Snapshot) -> Self {
         Self { vacant: Placement::vacant(snapshot), last: None }
     }
@@ -110,8 +113,8 @@ impl<'a> Alone<'a> {
     }
 }
 
-/// What a rollout's surge pods would run into, with the pods where they are now, as `placement` has
-/// them, and no node cordoned for it. `siblings` are the Deployment's pods that have not finished.
+/// Predicts what blocks a rollout's surge pods, given the current `placement` and without cordoning
+/// any node. `siblings` are the Deployment's unfinished pods.
 pub fn surge(
     placement: &Placement<'_>,
     alone: &mut Alone<'_>,
@@ -134,7 +137,8 @@ pub fn surge(
     let mut labels = deployment.spec.template.metadata.labels.clone();
     labels.insert(REVISION.into(), CompactString::default());
     let pod = Incoming { namespace, labels: &labels, spec: &spec };
-    // Of a rollout that stands still already, its first pods are what is asked about.
+    // If a rollout is already stuck, remove its surge pods, since they are the ones being
+    // predicted.
     let more = siblings.len().saturating_sub(usize::try_from(wanted).unwrap_or(0));
     let first: Vec<&Pod> = siblings.iter().copied().filter(|pod| !pod.ready()).take(more).collect();
     if !ports.is_empty() {
@@ -142,9 +146,9 @@ pub fn surge(
         if let Err(missing) = placement.nodes_known().and_then(|()| placement.pods_known()) {
             return Surge::Unknown(format!("who has which port: {missing}"));
         }
-        // Old pods make way at once, the one beside a new pod first
-        // (`pkg/controller/controller_utils.go`, `ActivePodsWithRanks`): then only others' ports
-        // stay in the way.
+        // With `maxUnavailable` above zero, old pods are deleted at once, starting with those that
+        // share a node with a new pod (`pkg/controller/controller_utils.go`,
+        // `ActivePodsWithRanks`). Only the ports of other workloads can then conflict.
         let placement = if unavailable > 0 { without(&placement, siblings) } else { placement };
         let made = surge.saturating_add(unavailable).min(wanted);
         match collision(placement, &pod, &ports, siblings, made) {
@@ -159,9 +163,9 @@ pub fn surge(
         .map_or(Surge::Free, Surge::Stalls)
 }
 
-/// Why no node takes a new pod, where it is the old ones that keep it out. Pods of other namespaces
-/// and the pod's volumes and devices do not count: they can keep it out as well, but that depends
-/// on more than is read for this.
+/// Returns each node's rejection reason if it is the old pods that keep the new pod off every node.
+/// Ignores pods in other namespaces and the pod's volumes and devices, which can also block it but
+/// need more data than this check reads.
 fn stall(
     placement: &Placement<'_>,
     alone: &mut Alone<'_>,
@@ -173,11 +177,11 @@ fn stall(
     let mut spec = template.clone();
     spec.volumes = Default::default();
     spec.resource_claims = Default::default();
-    // What its class says, which the template only names.
+    // The template only names its PriorityClass, so take the resolved value from an existing pod.
     spec.priority = spec.priority.or_else(|| siblings.first()?.spec.priority);
     let pod = Incoming { spec: &spec, ..*pod };
-    // Where it finds a place beside everyone, it finds one beside fewer: unless it follows others,
-    // or is spread among them.
+    // Fast path: a pod that fits among all pods also fits among fewer, unless it has required pod
+    // affinity or spread constraints.
     let follows =
         !spec.affinity.pod_affinity.required_during_scheduling_ignored_during_execution.is_empty();
     let same = first.is_empty() || spec.topology_spread_constraints.is_empty();
@@ -188,9 +192,9 @@ fn stall(
     refused(&own, &pod).filter(|_| refused(&without(&own, siblings), &pod).is_none())
 }
 
-/// Whether the first new pod of a DaemonSet's update is bound to find its own port taken, as it is
-/// made beside an old one on the same node (`pkg/controller/daemon/update.go`): `Some(true)` where
-/// it crash-loops, `Some(false)` where it stays Pending, as the port is declared.
+/// Checks whether a DaemonSet's surge pod conflicts with the host port of the old pod on the same
+/// node (`pkg/controller/daemon/update.go`). Returns `Some(true)` if it crash-loops, `Some(false)`
+/// if it stays Pending because the port is declared, and `None` without a conflict.
 pub fn beside_itself(set: &DaemonSet) -> Option<bool> {
     let strategy = &set.spec.update_strategy;
     let surges = match &strategy.rolling_update.max_surge {
@@ -207,7 +211,7 @@ pub fn beside_itself(set: &DaemonSet) -> Option<bool> {
         .then(|| scheduling::node_ports::declared(spec).is_empty())
 }
 
-/// The placement without these pods.
+/// Returns a copy of the placement without these pods.
 fn without<'a>(placement: &Placement<'a>, pods: &[&Pod]) -> Placement<'a> {
     let mut placement = placement.clone();
     for pod in pods {
@@ -218,8 +222,8 @@ fn without<'a>(placement: &Placement<'a>, pods: &[&Pod]) -> Placement<'a> {
     placement
 }
 
-/// Why each node refuses the pod; `None` where one may take it, or pods of a lower priority may
-/// give way to it.
+/// Returns each node's reason for rejecting the pod, or `None` if it may fit somewhere or preempt
+/// another pod.
 fn refused(placement: &Placement<'_>, pod: &Incoming<'_>) -> Option<Vec<(String, String)>> {
     if scheduling::finds_place(placement, pod, true) {
         return None;
@@ -241,7 +245,7 @@ fn refused(placement: &Placement<'_>, pod: &Incoming<'_>) -> Option<Vec<(String,
         .collect()
 }
 
-/// Whether one of the first pods finds its ports taken.
+/// Places the first `made` new pods one by one, and returns the first port conflict.
 fn collision<'a>(
     mut placement: Placement<'a>,
     pod: &Incoming<'a>,
@@ -257,7 +261,8 @@ fn collision<'a>(
         |name: &str| name.is_empty() || siblings.iter().any(|pod| pod.metadata.name == name);
     for turn in 0..made {
         match next(&placement, pod, &unseen, ports, &is_sibling) {
-            // Only of the first one it is known who is there.
+            // Only the first pod's conflict can be certain. Later ones depend on where the earlier
+            // pods went.
             Step::Collides(collision) => {
                 return Surge::Collides(Collision {
                     certain: collision.certain && turn == 0,
@@ -272,16 +277,17 @@ fn collision<'a>(
     Surge::Free
 }
 
-/// What the next surge pod does.
+/// The outcome of scheduling the next surge pod.
 enum Step {
     Collides(Collision),
     Unknown(String),
-    /// It stays Pending, and not for a port.
+    /// The pod stays Pending for a reason other than ports.
     Nowhere,
-    /// All nodes that it may go to have its ports free; this is one of them.
+    /// The ports are free on every eligible node, of which this is one.
     Goes(NodeId),
 }
 
+/// Schedules one surge pod. `unseen` is its spec without declared ports.
 fn next(
     placement: &Placement<'_>,
     pod: &Incoming<'_>,
@@ -371,7 +377,7 @@ mod tests {
     const SPREAD: &str = "topologySpreadConstraints: [{maxSkew: 1, topologyKey: host, \
         whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: x}}}]";
 
-    /// A Deployment with a pod on each of the first nodes, and more objects.
+    /// Builds a Deployment with one pod on each of the first `replicas` nodes, and appends `more`.
     fn cluster(nodes: &[&str], replicas: usize, strategy: &str, spec: &str, more: &str) -> String {
         let spec = format!("{{hostNetwork: true, {spec}}}");
         let mut text = format!(
@@ -398,7 +404,7 @@ mod tests {
         text + more
     }
 
-    /// `free`, `? why`, or how it collides, on how many nodes, and with whom.
+    /// Summarizes the outcome as `free`, `? <reason>`, or the conflict and the pods involved.
     fn said(text: &str) -> String {
         let snapshot = snapshot(text);
         words(first(&snapshot))
@@ -450,7 +456,7 @@ mod tests {
             said(&cluster(&["a", "b"], 2, "", DECLARED, "")),
             "surely Pending: a x-1-0, b x-1-1"
         );
-        // Who keeps the port from the new one that crash-loops there already is the old one.
+        // If a new pod already crash-loops, the old pod is reported as holding the port.
         let new = format!(
             "status: {{conditions: [{{type: Ready, status: 'True'}}]}}\n---\napiVersion: \
                 v1\nkind: Pod\nmetadata: {{name: x-1-1, namespace: d, labels: {{app: x}}, \
@@ -486,7 +492,7 @@ mod tests {
                 "{strategy}"
             );
         }
-        // The first of them is free to go anywhere; the next one may go where it is.
+        // The first new pod can go anywhere, but the second may land on the same node.
         assert_eq!(
             said(&cluster(&["a", "b"], 2, &rolling("1", "1"), UNDECLARED, "")),
             "maybe crashes: a "
@@ -494,8 +500,7 @@ mod tests {
         assert_eq!(said(&cluster(&["a", "b"], 2, &rolling("1", "1"), DECLARED, "")), "free");
         assert_eq!(said(&cluster(&["a"], 1, &rolling("1", "1"), UNDECLARED, "")), "free");
         assert_eq!(said(&cluster(&["a"], 1, "", UNDECLARED, "")), "surely crashes: a x-1-0");
-        // Where the first one may go it is alone, so that the second one is too late is not sure
-        // either.
+        // The first pod starts without conflict, so the second pod's conflict is not certain.
         assert_eq!(
             said(&cluster(&["a"], 2, &rolling("1", "1"), UNDECLARED, "")),
             "maybe crashes: a "
@@ -574,7 +579,7 @@ mod tests {
         ] {
             assert_eq!(said_of(&["a", "b"], strategy, apart, ""), "free");
         }
-        // A hard spread finds no place only where a domain stays empty.
+        // A hard spread constraint blocks the pod only if some domain stays empty.
         assert_eq!(said_of(&["a", "b"], "", SPREAD, ""), "free");
         let empty = "---\napiVersion: v1\nkind: Node\nmetadata: {name: c, labels: {host: \
             c}}\nspec: {taints: [{key: k, effect: NoSchedule}]}\n";
@@ -587,8 +592,8 @@ mod tests {
             let spread = SPREAD.replace("maxSkew", &format!("{counts_less}, maxSkew"));
             assert_eq!(said_of(&["a", "b"], "", &spread, empty), "free", "{counts_less}");
         }
-        // So does room that only the old ones hold; what nothing of its own takes up is no matter
-        // of the rollout.
+        // Capacity held by the old pods also stalls it. A pod that would not fit without them
+        // either is not a rollout problem.
         let large = |cpu: &str| {
             format!("containers: [{{name: c, resources: {{requests: {{cpu: {cpu}}}}}}}]")
         };
@@ -599,7 +604,7 @@ mod tests {
             {nodeName: a, priority: -1, containers: [{name: c, resources: {requests: {cpu: \
             2}}}]}\n";
         assert_eq!(said(&cluster(&["a"], 1, "", &large("2"), lesser)), "free");
-        // Who else has it counts within the namespace, whose pods are always read.
+        // Other pods count only within the namespace, whose pods are always read.
         let equal = lesser.replace("-1", "0");
         assert_eq!(said(&cluster(&["a"], 1, "", &large("2"), &equal)), "free");
         assert_eq!(

@@ -1,18 +1,18 @@
-//! Snapshots for tests, from YAML.
+//! Builds test snapshots from YAML.
 
 use serde::Deserialize;
 
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{Scope, Snapshot};
 
-/// The snapshot of a whole cluster that holds just these objects.
+/// Builds a complete snapshot that contains exactly these objects.
 pub fn snapshot(yaml: &str) -> Snapshot {
     let mut snapshot = without(&[], yaml);
     snapshot.complete = true;
     snapshot
 }
 
-/// The same, with some kinds not read.
+/// Builds a snapshot of these objects in which the given kinds were not read.
 pub fn without(kinds: &[Kind], yaml: &str) -> Snapshot {
     let mut snapshot = Snapshot::default();
     for value in serde_yaml::Deserializer::from_str(yaml) {

@@ -1,67 +1,65 @@
-//! Every rule that differs between versions of Kubernetes, in one place.
+//! All behavior that differs between Kubernetes versions.
 //!
-//! The server's version decides. Where files do not tell it, that of the newest kubelet does: none
-//! is newer than its API server (the version skew policy). Where neither is known, the newest
-//! version counts that the project is held against.
+//! The server version is used if known. Otherwise the newest kubelet version is used, because the
+//! version skew policy forbids kubelets newer than the API server. If neither is known, the newest
+//! tested version is assumed.
 
 use crate::cluster::objects::Node;
 use crate::cluster::snapshot::{ServerVersion, Snapshot};
 
-/// The newest minor version that the project is held against.
+/// Newest Kubernetes minor version that the project is tested against.
 pub const NEWEST: u32 = 38;
 
-/// A rule that holds from a minor version on, by default.
+/// The minor version from which a behavior is enabled by default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Since(u32);
 
-/// A Job may wait with replacements until its pods have failed (`podReplacementPolicy`).
+/// A Job can delay replacements until its pods have failed (`podReplacementPolicy`).
 pub const JOBS_WAIT_FOR_FAILURE: Since = Since(29);
 
-/// The API server has validating admission policies.
+/// The API server serves ValidatingAdmissionPolicies.
 pub const VALIDATING_POLICIES: Since = Since(30);
 
-/// The API server has mutating admission policies.
+/// The API server serves MutatingAdmissionPolicies.
 pub const MUTATING_POLICIES: Since = Since(36);
 
-/// Pods that need a feature of the kubelet fit only nodes that declare it (gate
-/// NodeDeclaredFeatures).
+/// Pods that need a kubelet feature fit only nodes that declare it (gate NodeDeclaredFeatures).
 pub const DECLARED_FEATURES: Since = Since(36);
 
-/// Tolerations may compare numbers (gate TaintTolerationComparisonOperators).
+/// Tolerations support numeric comparison (gate TaintTolerationComparisonOperators).
 pub const TOLERATIONS_COMPARE: Since = Since(37);
 
-/// The scheduler keeps pods off nodes without the driver of their volume, where the driver wants
-/// that (gate VolumeLimitScaling).
+/// A CSI driver can opt in to keeping pods that use it off nodes where it is not installed (gate
+/// VolumeLimitScaling).
 pub const DRIVERS_MUST_BE_THERE: Since = Since(37);
 
-/// A rollout of a StatefulSet with `Parallel` first updates the pods that are not Ready (gate
-/// MaxUnavailableStatefulSet).
+/// A `Parallel` StatefulSet updates unready pods first (gate MaxUnavailableStatefulSet).
 pub const UNREADY_UPDATED_FIRST: Since = Since(37);
 
-/// An empty selector of a spread constraint counts every pod of the namespace
-/// (`podtopologyspread/common.go`, countPodsMatchSelector); before, it counted none.
+/// An empty selector in a spread constraint counts every pod in the namespace
+/// (`podtopologyspread/common.go`, countPodsMatchSelector). Earlier versions count none.
 pub const EMPTY_SPREAD_COUNTS: Since = Since(38);
 
-/// The disruption controller looks at every budget over a pod that changes (`disruption.go`,
-/// getPdbsForPod); before, at one of them, whichever.
+/// When a pod changes, the disruption controller updates every PDB that selects it
+/// (`disruption.go`, getPdbsForPod). Earlier versions update an arbitrary one.
 pub const ALL_BUDGETS_KEPT_UP: Since = Since(38);
 
-/// Preemption heeds a budget with an empty selector (`framework/preemption/util.go`).
+/// Preemption respects PDBs with an empty selector (`framework/preemption/util.go`).
 pub const PREEMPTION_HEEDS_EMPTY: Since = Since(38);
 
 impl Since {
-    /// Whether the rule holds in a cluster.
+    /// Returns whether the behavior is enabled in the cluster.
     pub fn holds(self, snapshot: &Snapshot) -> bool {
         Version::of(snapshot).has(self)
     }
 }
 
-/// The minor version by which a cluster is judged.
+/// The Kubernetes minor version assumed for a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Version(u32);
 
 impl Version {
-    /// That of a cluster, as far as it is told.
+    /// Determines the cluster's version, with the fallbacks described in the module comment.
     pub fn of(snapshot: &Snapshot) -> Self {
         let server = snapshot.server_version.as_ref().and_then(ServerVersion::minor);
         let newest_kubelet = || {
@@ -76,13 +74,13 @@ impl Version {
         Self(server.or_else(newest_kubelet).unwrap_or(NEWEST))
     }
 
-    /// Whether a rule holds in it.
+    /// Returns whether the behavior is enabled in this version.
     pub fn has(self, rule: Since) -> bool {
         self.0 >= rule.0
     }
 }
 
-/// The server's version, where the project is held against none so new.
+/// Returns the server version if it is newer than any tested version.
 pub fn newer_than_tested(snapshot: &Snapshot) -> Option<&str> {
     let version = snapshot.server_version.as_ref()?;
     version.minor().filter(|minor| *minor > NEWEST).map(|_| version.git_version.as_str())

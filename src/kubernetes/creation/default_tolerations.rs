@@ -1,12 +1,13 @@
-//! Every new pod tolerates a node that stops to answer, for a while
+//! The DefaultTolerationSeconds plugin, which lets every new pod tolerate an unready or unreachable
+//! node for a limited time
 //! (`k8s.io/kubernetes/plugin/pkg/admission/defaulttolerationseconds/admission.go`).
 
 use crate::cluster::objects::{PodSpec, Toleration};
 
-/// The taints that evict pods from nodes that do not answer.
+/// Taints that evict pods from unready and unreachable nodes.
 const TAINTS: [&str; 2] = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
 
-/// Adds the tolerations that the template leaves out.
+/// Adds each default toleration unless the template already covers that taint.
 pub fn add(spec: &mut PodSpec) {
     for taint in TAINTS {
         let said = |toleration: &Toleration| {

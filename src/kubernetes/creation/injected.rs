@@ -1,15 +1,17 @@
-//! What webhooks, policies, and admission plugins that are off by default, make of a pod beside its
-//! template: sidecars, where it may run (`plugin/pkg/admission/podnodeselector`), and other requests
-//! (a vertical autoscaler). The old pod shows it, and its replacement gets the same.
+//! Infers admission-time mutations by comparing a pod with its template.
 //!
-//! Tolerations are not among it: they can be added to a running pod by hand, and its replacement
-//! would lack them.
+//! Webhooks, policies and optional admission plugins can add sidecars, scheduling constraints
+//! (`plugin/pkg/admission/podnodeselector`) and different requests (a vertical autoscaler). The
+//! replacement is assumed to get the same changes as the old pod.
+//!
+//! Tolerations are not copied, because they can be added to a running pod manually, and the
+//! replacement would not get those.
 
 use crate::cluster::objects::{Container, PodSpec, QuantityText, ResourceList};
 use crate::cluster::shared::Shared;
 use crate::kubernetes::quantity::Quantity;
 
-/// Adds to a template what its pod has besides.
+/// Adds to the template the containers and scheduling constraints that only the pod has.
 pub fn add(template: &mut PodSpec, pod: &PodSpec) {
     let more = |made: &[Container], own: &[Container]| -> Vec<Container> {
         let new = |container: &&Container| !own.iter().any(|other| other.name == container.name);
@@ -36,19 +38,17 @@ pub fn add(template: &mut PodSpec, pod: &PodSpec) {
     }
 }
 
-/// How sure it is that admission gave a pod what its template does not say.
+/// Where the differences between a pod's resources and its template's come from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
-    /// It was made from this template, and is as it was made.
+    /// Admission: the pod was created from this template and has not changed since.
     Admission,
-    /// It may have been changed while it ran, or been made from another template: the more of both
-    /// counts.
+    /// The pod may have been resized or created from another template, so the larger value is used.
     Unsure,
 }
 
-/// Gives the containers of a new pod the requests and limits that admission gave those of the one
-/// that it replaces. `spec` is the [`admitted`](super::admitted) one; what limit ranges say of it
-/// today holds.
+/// Copies to a new pod the requests and limits that admission gave the pod it replaces. `spec` must
+/// come from [`admitted`](super::admitted), and its current LimitRange defaults are kept.
 pub fn add_resources(spec: &mut PodSpec, template: &PodSpec, pod: &PodSpec, origin: Origin) {
     let made = pod.containers.iter().chain(&pod.init_containers);
     let stated = template.containers.iter().chain(&template.init_containers);
@@ -76,7 +76,7 @@ pub fn add_resources(spec: &mut PodSpec, template: &PodSpec, pod: &PodSpec, orig
     }
 }
 
-/// Puts what a pod has in the place of what its template says, or of nothing.
+/// Copies the old pod's amounts over those that are missing or that the template sets.
 fn change(
     into: &mut Shared<ResourceList>,
     from: &ResourceList,
@@ -138,12 +138,12 @@ mod tests {
         for (template, admitted, pod, origin, expected) in [
             ("memory: 1Gi", "memory: 1Gi", "memory: 20Gi", Origin::Admission, "memory: 20Gi"),
             ("memory: 1Gi", "memory: 1Gi", "memory: 512Mi", Origin::Admission, "memory: 512Mi"),
-            // A resize by hand does not outlive the pod, and may have been one.
+            // The difference may be a manual resize, which the replacement does not inherit.
             ("memory: 1Gi", "memory: 1Gi", "memory: 512Mi", Origin::Unsure, "memory: 1Gi"),
             ("memory: 1Gi", "memory: 1Gi", "memory: 2Gi", Origin::Unsure, "memory: 2Gi"),
             ("memory: 1Gi", "memory: 1Gi", "memory: 1024Mi", Origin::Admission, "memory: 1Gi"),
             ("", "", "cpu: 2", Origin::Admission, "cpu: 2"),
-            // A limit range has changed since.
+            // The LimitRange has changed since the pod was created.
             ("", "cpu: 1", "cpu: 2", Origin::Admission, "cpu: 1"),
         ] {
             let mut next = of(admitted);

@@ -1,12 +1,14 @@
-//! A ReplicaSet keeps the error with which its last pod was rejected, until a creation succeeds
-//! (`pkg/controller/replicaset/replica_set_utils.go`, calculateStatus). Its running pods are no
-//! evidence then that another one is admitted.
+//! Uses a ReplicaSet's last creation error as evidence about its next pod.
+//!
+//! The ReplicaSet keeps the error until a creation succeeds
+//! (`pkg/controller/replicaset/replica_set_utils.go`, calculateStatus). While it is set, the
+//! running pods do not prove that another one would be admitted.
 
 use super::Obstacle;
 use crate::cluster::objects::ReplicaSet;
 use crate::cluster::snapshot::Snapshot;
 
-/// In the messages of the rules of this folder.
+/// Fragments of the error messages of the admission plugins that are simulated here.
 const SIMULATED: [&str; 6] = [
     "forbidden: failed quota",
     "usage per ",
@@ -16,21 +18,22 @@ const SIMULATED: [&str; 6] = [
     "pod rejected: RuntimeClass",
 ];
 
-/// What stood against the last pod of a ReplicaSet, unless the drain's own rules decide that anew.
+/// Returns the error that rejected the ReplicaSet's last pod, unless the simulation re-evaluates
+/// its cause.
 pub fn obstacle(snapshot: &Snapshot, set: &ReplicaSet) -> Option<Obstacle> {
     let failed = set.status.conditions.iter().find(|condition| {
         condition.kind == "ReplicaFailure"
             && condition.status == "True"
             && condition.reason == "FailedCreate"
     })?;
-    // The condition has the API server's message, and no code.
+    // The condition carries only the API server's message, without a status code.
     let (message, meta) = (failed.message.as_str(), &set.metadata);
-    // The controller backs off for minutes, so the cause may be gone by now.
+    // The controller backs off for minutes, so the cause may already be fixed.
     if !snapshot.admission_assumed && SIMULATED.iter().any(|words| message.contains(words)) {
         return None;
     }
     if message.contains("exceeded quota") {
-        // The evicted pod gives its share back, which may be enough.
+        // Evicting the old pod frees its quota, which may be enough.
         return snapshot.quotas.seen_in(&meta.namespace).is_empty().then(|| Obstacle::Undecided {
             what: format!("whether a quota admits the next pod of {}", meta.name),
             why: format!("its last one was rejected: {message}"),

@@ -1,5 +1,5 @@
-//! Limit ranges give containers requests and limits, and refuse those out of bounds
-//! (`plugin/pkg/admission/limitranger/admission.go`).
+//! The LimitRanger plugin, which defaults container requests and limits and rejects values that are
+//! out of bounds (`plugin/pkg/admission/limitranger/admission.go`).
 
 use super::Obstacle;
 use super::resources::{Amounts, limits, read, requests};
@@ -7,8 +7,8 @@ use crate::cluster::objects::{Container, LimitRangeItem, PodSpec, QuantityText, 
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::quantity::{Quantity, QuantityError};
 
-/// Limits and requests that an item gives containers that state none. What it leaves out follows
-/// from its bounds, as the API server stores it (`pkg/apis/core/v1/defaults.go`,
+/// Returns an item's default limits and requests. Omitted defaults are derived from its bounds, as
+/// the API server does when storing it (`pkg/apis/core/v1/defaults.go`,
 /// SetDefaults_LimitRangeItem).
 fn given(item: &LimitRangeItem) -> (ResourceList, ResourceList) {
     if item.kind != "Container" {
@@ -31,7 +31,7 @@ fn items<'a>(snapshot: &'a Snapshot, namespace: &str) -> impl Iterator<Item = &'
     ranges.iter().flat_map(|range| &range.spec.limits)
 }
 
-/// Gives containers what they do not state.
+/// Fills in the requests and limits that containers omit.
 pub(super) fn add_defaults(snapshot: &Snapshot, namespace: &str, spec: &mut PodSpec) {
     for (limits, requests) in items(snapshot, namespace).map(given) {
         for container in spec.containers.iter_mut().chain(spec.init_containers.iter_mut()) {
@@ -45,7 +45,7 @@ pub(super) fn add_defaults(snapshot: &Snapshot, namespace: &str, spec: &mut PodS
     }
 }
 
-/// What stands against the pod, or may.
+/// Returns the LimitRange violations that reject, or may reject, the pod.
 pub(super) fn obstacles(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> Vec<Obstacle> {
     if let Err(missing) = snapshot.limit_ranges.in_namespace(namespace) {
         return vec![Obstacle::Unread {
@@ -69,7 +69,7 @@ pub(super) fn obstacles(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) ->
     found
 }
 
-/// Two ranges that give different amounts: which one comes first is chance.
+/// Detects LimitRanges with conflicting defaults. Which one applies is arbitrary.
 fn contradiction(snapshot: &Snapshot, namespace: &str) -> Option<String> {
     let mut all: [ResourceList; 2] = Default::default();
     for (limits, requests) in items(snapshot, namespace).map(given) {
@@ -89,7 +89,7 @@ fn quantity(text: &QuantityText) -> Option<Quantity> {
     text.try_into().ok()
 }
 
-/// Bounds of an item that the pod is out of.
+/// Returns a message for each bound of the item that the pod violates.
 fn refusals(item: &LimitRangeItem, spec: &PodSpec) -> Result<Vec<String>, QuantityError> {
     let mut refused = Vec::new();
     match item.kind.as_str() {
@@ -109,7 +109,7 @@ fn refusals(item: &LimitRangeItem, spec: &PodSpec) -> Result<Vec<String>, Quanti
     Ok(refused)
 }
 
-/// A default limit may be less than the container's own request, which is invalid
+/// Reports requests above a defaulted limit, which make the pod invalid
 /// (`pkg/apis/core/validation/validation.go`, validateResourceRequirements).
 fn above_limits<'a>(requests: &'a Amounts, limits: &'a Amounts) -> impl Iterator<Item = String> {
     requests.iter().filter_map(|(name, request)| {

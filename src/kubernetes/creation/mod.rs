@@ -1,9 +1,13 @@
-//! What the API server makes of a new pod, and what refuses it: one file for each admission plugin.
+//! Admission of a new pod: how the API server mutates it, and what can reject it.
 //!
-//! Follows the plugins that are on by default (`pkg/kubeapiserver/options/plugins.go`), in their
-//! order: all changes first ([`admitted`]), then the refusals ([`obstacles`]), and quotas last
-//! ([`quota`]), as only their answer changes while the drain goes on. Webhooks are told by
-//! [`super::admission`].
+//! There is one file per admission plugin that is enabled by default
+//! (`pkg/kubeapiserver/options/plugins.go`). They run in upstream order: mutation ([`admitted`]),
+//! validation ([`obstacles`]), then [`quota`]. Quotas are separate because only their result
+//! changes during a drain.
+//!
+//! Two modules use evidence from existing objects for what cannot be evaluated: [`injected`] copies
+//! mutations from the old pod, and [`last_attempt`] reads a ReplicaSet's last creation error.
+//! Webhooks are matched in [`super::admission`].
 
 mod default_tolerations;
 pub mod injected;
@@ -24,30 +28,30 @@ pub use self::service_account::named_account;
 use crate::cluster::objects::{PodSpec, StringMap};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
-/// Why a new pod is not created, or may not be.
+/// A reason why creating a pod fails, or may fail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Obstacle {
-    /// It is refused, in the API server's words.
+    /// The pod is rejected with this API server message.
     Refused(String),
-    /// Something that was not read could refuse it.
+    /// An object that was not read could reject the pod.
     Unread {
-        /// What could not be told.
+        /// The question that could not be answered.
         what: String,
         missing: NotRead,
     },
-    /// Something that was read could refuse it.
+    /// An object that was read could reject the pod, but cannot be evaluated.
     Undecided {
-        /// What could not be told.
+        /// The question that could not be answered.
         what: String,
         why: String,
-        /// Whether `--dry-run=server` decides it.
+        /// Whether `--dry-run=server` would answer it.
         dry_run_tells: bool,
     },
 }
 
-/// A pod's spec as it is stored, of the template that is sent: requests from limits
-/// (`pkg/apis/core/v1/defaults.go`, SetDefaults_Pod), defaults of limit ranges, priority, what a
-/// runtime class adds, and tolerations of nodes that do not answer. What was not read adds nothing.
+/// Returns the spec that the API server stores for a template. Applies requests defaulted from
+/// limits (`pkg/apis/core/v1/defaults.go`, SetDefaults_Pod), LimitRange defaults, priority,
+/// RuntimeClass settings and the default tolerations. Objects that were not read have no effect.
 pub fn admitted(snapshot: &Snapshot, namespace: &str, template: &PodSpec) -> PodSpec {
     let mut spec = template.clone();
     for container in spec.containers.iter_mut().chain(spec.init_containers.iter_mut()) {
@@ -63,8 +67,8 @@ pub fn admitted(snapshot: &Snapshot, namespace: &str, template: &PodSpec) -> Pod
     spec
 }
 
-/// What refuses a new pod for as long as nobody changes it, or may; the spec is an [`admitted`]
-/// one.
+/// Returns what rejects, or may reject, a new pod until someone changes the cluster. `spec` must
+/// come from [`admitted`].
 pub fn obstacles(
     snapshot: &Snapshot,
     namespace: &str,
@@ -82,7 +86,7 @@ pub fn obstacles(
     found
 }
 
-/// A namespace that is being deleted takes no new objects
+/// Rejects pods in a namespace that is being deleted
 /// (`k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go`).
 fn terminating(snapshot: &Snapshot, namespace: &str) -> Option<Obstacle> {
     snapshot
@@ -110,8 +114,8 @@ mod tests {
         (*template.spec).clone()
     }
 
-    /// What stands against a pod of the template in namespace `app`, one word for what is not
-    /// known.
+    /// Returns the obstacles to a pod in namespace `app`. An unread kind appears as its plural
+    /// name.
     pub(super) fn against(snapshot: &Snapshot, template: &str) -> Vec<String> {
         let spec = admitted(snapshot, "app", &spec(template));
         obstacles(snapshot, "app", &StringMap::from([("app".to_owned(), "web".to_owned())]), &spec)
@@ -145,7 +149,7 @@ mod tests {
         assert_eq!(against(&snapshot(ACCOUNTS), "serviceAccountName: web"), [gone]);
         let there = ACCOUNTS.replace("default", "web");
         assert!(against(&snapshot(&there), "serviceAccountName: web").is_empty());
-        // It is made again at once.
+        // The `default` ServiceAccount is recreated immediately.
         assert!(against(&snapshot(&there), "").is_empty());
         assert!(against(&snapshot(&there), "serviceAccountName: default").is_empty());
     }
@@ -313,8 +317,8 @@ mod tests {
         let pods = rules("v1");
         for (constraints, narrowed, found) in [
             (pods.clone(), "", 1),
-            // A policy without rules is for nothing, a binding without is for what its policy is
-            // for.
+            // A policy without rules matches nothing. A binding without rules inherits its
+            // policy's.
             (String::new(), "", 0),
             (pods.clone(), ", matchResources: {objectSelector: {matchLabels: {app: web}}}", 1),
             (pods.clone(), ", matchResources: {objectSelector: {matchLabels: {app: other}}}", 0),

@@ -1,17 +1,17 @@
-//! The Pod Security level that a namespace enforces (`k8s.io/pod-security-admission/policy`).
+//! Pod Security admission (`k8s.io/pod-security-admission/policy`).
 //!
-//! A running pod may have been created before the label was set, or under an exemption that only
-//! the API server's configuration names. So what meets the level passes, and of what does not
-//! nobody can tell here.
+//! A running pod may predate its namespace's label, or be covered by an exemption that only the API
+//! server's configuration records. So a compliant pod passes, but a violation is reported as
+//! undecided rather than as a rejection.
 
 use super::Obstacle;
 use crate::cluster::objects::{Container, PodSpec, SecurityContext, SecurityProfile, Volume};
 use crate::cluster::snapshot::Snapshot;
 
-/// Label of a namespace with the level that it enforces.
+/// Namespace label that sets the enforced level.
 const ENFORCE: &str = "pod-security.kubernetes.io/enforce";
 
-/// Capabilities that `baseline` lets be added.
+/// Capabilities that `baseline` allows containers to add.
 const CAPABILITIES: [&str; 13] = [
     "AUDIT_WRITE",
     "CHOWN",
@@ -28,7 +28,7 @@ const CAPABILITIES: [&str; 13] = [
     "SYS_CHROOT",
 ];
 
-/// Kernel parameters that every version of `baseline` lets be set.
+/// Sysctls that every version of `baseline` allows.
 const SYSCTLS: [&str; 5] = [
     "kernel.shm_rmid_forced",
     "net.ipv4.ip_local_port_range",
@@ -37,15 +37,14 @@ const SYSCTLS: [&str; 5] = [
     "net.ipv4.ip_unprivileged_port_start",
 ];
 
-/// What may stand against a pod with this spec.
+/// Returns an obstacle if the spec violates the namespace's enforced level.
 pub(super) fn obstacle(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> Option<Obstacle> {
-    // Whether the namespace could be read is asked for where it matters first: whether it is being
-    // deleted.
+    // An unread namespace is reported where its deletion is checked, so it is ignored here.
     let level = snapshot.namespaces.find("", namespace)?.metadata.labels.get(ENFORCE)?;
     let violation = match level.as_str() {
         "privileged" => None,
         "baseline" => baseline(spec),
-        // One that cannot be read counts as the strictest.
+        // Upstream treats an invalid level as `restricted`.
         _ => baseline(spec).or_else(|| restricted(spec)),
     }?;
     Some(Obstacle::Undecided {
@@ -62,7 +61,7 @@ fn containers(spec: &PodSpec) -> impl Iterator<Item = &Container> {
     spec.init_containers.iter().chain(&spec.containers)
 }
 
-/// The contexts of the pod and of its containers.
+/// Returns the security contexts of the pod and its containers.
 fn contexts(spec: &PodSpec) -> impl Iterator<Item = &SecurityContext> {
     std::iter::once(&*spec.security_context)
         .chain(containers(spec).map(|container| &*container.security_context))
@@ -72,7 +71,7 @@ fn confined(profile: &SecurityProfile) -> bool {
     matches!(profile.kind.as_str(), "RuntimeDefault" | "Localhost")
 }
 
-/// What of a spec `baseline` forbids.
+/// Returns the first `baseline` violation in the spec.
 fn baseline(spec: &PodSpec) -> Option<&'static str> {
     let probed_elsewhere = |container: &Container| {
         let probes =
@@ -139,7 +138,7 @@ fn baseline(spec: &PodSpec) -> Option<&'static str> {
     rules.iter().find(|(_, forbidden)| *forbidden).map(|(what, _)| *what)
 }
 
-/// What of a spec that meets `baseline` is forbidden by `restricted`, or required and missing.
+/// Returns the first `restricted` violation in a spec that meets `baseline`.
 fn restricted(spec: &PodSpec) -> Option<&'static str> {
     let pod = &spec.security_context;
     let all = |holds: &dyn Fn(&SecurityContext) -> bool| {
@@ -178,7 +177,8 @@ fn restricted(spec: &PodSpec) -> Option<&'static str> {
     rules.iter().find(|(_, forbidden)| *forbidden).map(|(what, _)| *what)
 }
 
-/// Whether a volume is of a type that `restricted` allows, as far as its type is known here.
+/// Returns whether `restricted` allows the volume's type. Only the types that the snapshot records
+/// are checked.
 fn plain(volume: &Volume) -> bool {
     volume.host_path.is_none()
         && volume.nfs.is_none()

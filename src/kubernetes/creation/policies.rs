@@ -1,6 +1,8 @@
-//! Admission policies (`k8s.io/apiserver/pkg/admission/plugin/policy/{validating,mutating}`). What
-//! they say in CEL is not evaluated: one that is in force for new pods, and denies, leaves it open
-//! whether a pod is created. A mutating one denies where it fails.
+//! Validating and mutating admission policies
+//! (`k8s.io/apiserver/pkg/admission/plugin/policy/{validating,mutating}`).
+//!
+//! CEL is not evaluated, so a bound policy that matches new pods and can deny them makes the result
+//! undecided. A mutating policy denies a request by failing.
 
 use super::Obstacle;
 use crate::cluster::kinds::Kind;
@@ -9,8 +11,7 @@ use crate::cluster::snapshot::{Reason, Snapshot};
 use crate::kubernetes::admission::{self, Called, Operation, Request};
 use crate::kubernetes::versions::{MUTATING_POLICIES, VALIDATING_POLICIES};
 
-/// The kinds of policies and their bindings that the API server may have, by the version that has
-/// them without being told to.
+/// Returns the policy and binding kinds that the cluster's version serves by default.
 pub fn policies(snapshot: &Snapshot) -> Vec<Kind> {
     let validating = [Kind::ValidatingAdmissionPolicy, Kind::ValidatingAdmissionPolicyBinding];
     let mutating = [Kind::MutatingAdmissionPolicy, Kind::MutatingAdmissionPolicyBinding];
@@ -18,7 +19,7 @@ pub fn policies(snapshot: &Snapshot) -> Vec<Kind> {
     kinds.filter(|(since, _)| since.holds(snapshot)).flat_map(|(_, kinds)| kinds).collect()
 }
 
-/// What may stand against a new pod with these labels.
+/// Returns the policies that may deny a new pod with these labels.
 pub(super) fn obstacles(snapshot: &Snapshot, namespace: &str, labels: &StringMap) -> Vec<Obstacle> {
     let request = Request {
         operation: Operation::Create,
@@ -32,17 +33,17 @@ pub(super) fn obstacles(snapshot: &Snapshot, namespace: &str, labels: &StringMap
     may_deny(snapshot, &request, &format!("new pods of namespace {namespace}"))
 }
 
-/// Policies that may deny a request; `requested` is what is asked for, as a person would say it.
+/// Returns the policies that may deny a request. `requested` describes the request in messages.
 pub fn may_deny(snapshot: &Snapshot, request: &Request<'_>, requested: &str) -> Vec<Obstacle> {
     let what = |name: &str| format!("whether {name} admits {requested}");
     let mut found = mutating(snapshot, request, &what);
-    // Without a server's version, finding it costs a pass over the nodes.
+    // Check for policies first: without a server version, the version check scans all nodes.
     if matches!(snapshot.admission_policies.all(), Ok([])) || !VALIDATING_POLICIES.holds(snapshot) {
         return found;
     }
     let (policies, bindings) =
         match (snapshot.admission_policies.all(), snapshot.admission_policy_bindings.all()) {
-            // Without a policy no binding, and without a binding no policy, is in force.
+            // A policy has no effect without a binding, and vice versa.
             (Ok([]), _) | (_, Ok([])) => return found,
             (Ok(policies), Ok(bindings)) => (policies, bindings),
             (Err(missing), _) | (_, Err(missing)) => {
@@ -75,8 +76,8 @@ pub fn may_deny(snapshot: &Snapshot, request: &Request<'_>, requested: &str) -> 
     found
 }
 
-/// Mutating policies whose failure denies the request. They are few and young: where they were not
-/// read there are none, unless the server refused to show them.
+/// Returns the mutating policies whose failure denies the request. The API is new and rarely used,
+/// so an unread list is assumed to be empty unless reading it was forbidden.
 fn mutating(
     snapshot: &Snapshot,
     request: &Request<'_>,
@@ -112,8 +113,8 @@ fn mutating(
         .collect()
 }
 
-/// Whether the request is, or may be, among those meant; a binding without rules takes those of its
-/// policy.
+/// Returns whether the request matches, or may match. A binding without rules inherits its
+/// policy's.
 fn concerns(
     snapshot: &Snapshot,
     resources: &MatchResources,
@@ -134,7 +135,7 @@ fn concerns(
         operations: vec!["*".to_owned()],
         api_groups: vec!["*".to_owned()],
         api_versions: vec!["*".to_owned()],
-        // With every subresource (`pkg/admission/plugin/policy/matching/matching.go`, Matches).
+        // Include all subresources (`pkg/admission/plugin/policy/matching/matching.go`, Matches).
         resources: vec!["*/*".to_owned()],
         scope: None,
     }];

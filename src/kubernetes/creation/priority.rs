@@ -1,25 +1,25 @@
-//! The priority class of a pod gives its priority (`plugin/pkg/admission/priority/admission.go`):
-//! the one that it names, or the default one.
+//! The Priority plugin, which sets a pod's priority from its PriorityClass or the default class
+//! (`plugin/pkg/admission/priority/admission.go`).
 
 use super::Obstacle;
 use crate::cluster::objects::{PodSpec, PriorityClass, ResourceQuota};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
-/// Classes that the API server makes itself (`pkg/apis/scheduling/v1/helpers.go`).
+/// Classes that the API server creates itself (`pkg/apis/scheduling/v1/helpers.go`).
 const SYSTEM: [&str; 2] = ["system-cluster-critical", "system-node-critical"];
 
 fn class(spec: &PodSpec) -> Option<&str> {
     spec.priority_class_name.as_deref().filter(|name| !name.is_empty())
 }
 
-/// The class of pods that name none: should there be several, that of the lowest value
+/// Returns the global default class. Among several, the lowest value wins
 /// (getDefaultPriorityClass).
 fn default(snapshot: &Snapshot) -> Option<&PriorityClass> {
     let classes = snapshot.priority_classes.seen().iter();
     classes.filter(|class| class.global_default).min_by_key(|class| class.value)
 }
 
-/// Fills in the class, the priority, and whether the pod may preempt others.
+/// Sets the pod's class name, priority and preemption policy.
 pub(super) fn resolve(snapshot: &Snapshot, spec: &mut PodSpec) {
     let found = match class(spec) {
         Some(name) => snapshot.priority_classes.find("", name),
@@ -32,13 +32,14 @@ pub(super) fn resolve(snapshot: &Snapshot, spec: &mut PodSpec) {
     }
 }
 
-/// Why it is not known whether a pod that names no class gets a default one. That the pod which is
-/// replaced got none tells little: a default class counts from the moment that it is there.
+/// Returns the read error if the pod names no class and PriorityClasses were not read. The old
+/// pod's lack of a class proves little, because a default class may have been added since.
 pub fn default_unread(snapshot: &Snapshot, spec: &PodSpec) -> Option<NotRead> {
     snapshot.priority_classes.all().err().filter(|_| class(spec).is_none())
 }
 
-/// What may bring a pod that names no class under a quota of some classes.
+/// Returns an obstacle if an unread default class could put the pod under a quota that is scoped by
+/// PriorityClass.
 pub(super) fn rationed(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> Option<Obstacle> {
     let missing = default_unread(snapshot, spec)?;
     let by_class = |quota: &&ResourceQuota| {
@@ -57,7 +58,7 @@ pub(super) fn rationed(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> 
     })
 }
 
-/// What stands against the pod.
+/// Returns an obstacle if the pod's PriorityClass is missing or was not read.
 pub(super) fn obstacle(snapshot: &Snapshot, spec: &PodSpec) -> Option<Obstacle> {
     let name = class(spec).filter(|name| !SYSTEM.contains(name))?;
     match snapshot.priority_classes.get("", name) {

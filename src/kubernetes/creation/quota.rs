@@ -1,9 +1,9 @@
-//! Resource quotas (`k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go`,
+//! ResourceQuota admission (`k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go`,
 //! CheckRequest; `pkg/quota/v1/evaluator/core/pods.go`).
 //!
-//! A pod is charged until its object is gone, also while it is terminating; a finished one only as
-//! `count/pods`. So a quota that the running pods fill refuses a replacement until the old pod is
-//! gone, and lets it in then, as every controller tries again.
+//! A pod is charged until its object is deleted, including while it terminates. A finished pod
+//! counts only toward `count/pods`. A full quota therefore rejects a replacement until the old pod
+//! is gone, and admits it on the controller's next retry.
 
 use std::collections::BTreeSet;
 
@@ -13,21 +13,21 @@ use crate::cluster::objects::{PodSpec, ResourceQuota, ScopeRequirement, Selector
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::quantity::{Quantity, QuantityError};
 
-/// Resources that every container must state where a quota counts them.
+/// Resources that every container must specify if a quota tracks them.
 const MUST_STATE: [&str; 6] =
     ["cpu", "limits.cpu", "limits.memory", "memory", "requests.cpu", "requests.memory"];
 
-/// What pods are charged, by the names that quotas use.
+/// Quota usage of one or more pods, keyed by quota resource name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Charge(Amounts);
 
 impl Charge {
-    /// Nothing.
+    /// Returns zero usage.
     pub fn none() -> Self {
         Self::default()
     }
 
-    /// Adds what another pod is charged.
+    /// Adds another pod's usage.
     pub fn add(&mut self, other: &Self) {
         for (name, amount) in &other.0 {
             let entry = self.0.entry(name.clone()).or_default();
@@ -35,7 +35,7 @@ impl Charge {
         }
     }
 
-    /// Takes off what a pod that is gone was charged.
+    /// Subtracts a deleted pod's usage.
     pub fn subtract(&mut self, other: &Self) {
         for (name, amount) in &other.0 {
             let entry = self.0.entry(name.clone()).or_default();
@@ -43,10 +43,10 @@ impl Charge {
         }
     }
 
-    /// What a pod with this spec is charged (PodUsageFunc).
+    /// Computes the usage of a pod with this spec (PodUsageFunc).
     ///
     /// # Errors
-    /// An amount that cannot be read.
+    /// Fails if a quantity cannot be parsed.
     pub fn of(spec: &PodSpec, finished: bool) -> Result<Self, QuantityError> {
         let mut charge = Amounts::from([("count/pods".to_owned(), Quantity::ONE)]);
         if !finished {
@@ -57,7 +57,7 @@ impl Charge {
     }
 }
 
-/// Amounts by the names that quotas use (podComputeUsageHelper).
+/// Maps requests and limits to quota resource names (podComputeUsageHelper).
 fn named(requests: &Amounts, limits: &Amounts) -> Amounts {
     let mut named = Amounts::new();
     for (name, amount) in requests {
@@ -78,7 +78,7 @@ fn named(requests: &Amounts, limits: &Amounts) -> Amounts {
     named
 }
 
-/// A quota that counts pods.
+/// A parsed ResourceQuota, reduced to the limits that apply to pods.
 #[derive(Clone, Debug)]
 pub struct Quota<'a> {
     quota: &'a ResourceQuota,
@@ -86,10 +86,10 @@ pub struct Quota<'a> {
     used: Amounts,
 }
 
-/// The quotas of a namespace that count pods.
+/// Returns the quotas in a namespace that apply to pods.
 ///
 /// # Errors
-/// What was not read.
+/// Fails if the namespace's quotas were not read.
 pub fn quotas<'a>(
     snapshot: &'a Snapshot,
     namespace: &str,
@@ -98,7 +98,7 @@ pub fn quotas<'a>(
     Ok(all.iter().filter(|quota| hard(quota).keys().any(|name| of_pods(name))).collect())
 }
 
-/// The bounds that are wanted, which the status follows.
+/// Returns the hard limits, preferring the spec because the status only follows it.
 fn hard(quota: &ResourceQuota) -> &crate::cluster::objects::ResourceList {
     match quota.spec.hard.is_empty() {
         true => &quota.status.hard,
@@ -106,7 +106,7 @@ fn hard(quota: &ResourceQuota) -> &crate::cluster::objects::ResourceList {
     }
 }
 
-/// Whether pods are charged a resource (MatchingResources).
+/// Returns whether pods count toward this quota resource (MatchingResources).
 fn of_pods(name: &str) -> bool {
     let bare =
         name.strip_prefix("requests.").or_else(|| name.strip_prefix("limits.")).unwrap_or(name);
@@ -117,10 +117,10 @@ fn of_pods(name: &str) -> bool {
 }
 
 impl<'a> Quota<'a> {
-    /// Reads a quota's numbers.
+    /// Parses a quota's limits and usage.
     ///
     /// # Errors
-    /// Why they cannot be told.
+    /// Fails if a quantity is invalid, or the status lacks the usage for a limit.
     pub fn new(quota: &'a ResourceQuota) -> Result<Self, String> {
         let read = |list| read(list).map_err(|error| error.to_string());
         let mut hard = read(hard(quota))?;
@@ -132,17 +132,15 @@ impl<'a> Quota<'a> {
         }
     }
 
-    /// Its name.
     pub fn name(&self) -> &'a str {
         &self.quota.metadata.name
     }
 
-    /// Its namespace.
     pub fn namespace(&self) -> &'a str {
         &self.quota.metadata.namespace
     }
 
-    /// Whether a pod is in all its scopes; `None` where that cannot be told.
+    /// Returns whether a pod is in all of the quota's scopes, or `None` if that is undecidable.
     pub fn counts(&self, spec: &PodSpec) -> Option<bool> {
         let spec_scopes = self.quota.spec.scopes.iter().map(|name| ScopeRequirement {
             scope_name: name.clone(),
@@ -162,9 +160,10 @@ impl<'a> Quota<'a> {
         told
     }
 
-    /// Why a pod is refused however little is used: a container does not state what the quota
-    /// counts.
+    /// Returns the rejection message if a container omits a resource that the quota tracks. This
+    /// does not depend on current usage.
     pub fn unstated(&self, spec: &PodSpec) -> Option<String> {
+        // Upstream skips the per-container check for pods with pod-level resources.
         if !spec.resources.requests.is_empty() || !spec.resources.limits.is_empty() {
             return None;
         }
@@ -196,13 +195,13 @@ impl<'a> Quota<'a> {
             .then(|| format!("failed quota: {}: must specify {}", self.name(), missing.join("; ")))
     }
 
-    /// The bounds that have room for a pod more, of those that lack it.
+    /// Returns the limits that the pod would exceed, each with the value needed to admit it.
     pub fn with_room(&self, since: &Charge, pod: &Charge) -> Vec<(String, Quantity)> {
         let over = self.over(since, pod);
         over.into_iter().map(|(name, _, wanted)| (name.clone(), wanted)).collect()
     }
 
-    /// The bounds that a pod would exceed, each with what would then be used.
+    /// Returns the name, limit and resulting usage of each limit that the pod would exceed.
     fn over(&self, since: &Charge, pod: &Charge) -> Vec<(&String, Quantity, Quantity)> {
         let asked = |name: &str| pod.0.get(name).copied().unwrap_or_default();
         let then = |name: &str| self.used(since, name).plus(asked(name));
@@ -217,8 +216,8 @@ impl<'a> Quota<'a> {
         of(&self.used).plus(of(&since.0)).max(Quantity::default())
     }
 
-    /// Why a pod is refused now; `since` is what was charged and given back since the quota was
-    /// read.
+    /// Returns the rejection message if the pod exceeds the quota. `since` is the net change in
+    /// usage since the quota was read.
     pub fn exceeded(&self, since: &Charge, pod: &Charge) -> Option<String> {
         let over = self.over(since, pod);
         if over.is_empty() {
@@ -241,7 +240,7 @@ impl<'a> Quota<'a> {
     }
 }
 
-/// Whether a pod is in a scope (podMatchesScopeFunc).
+/// Returns whether a pod is in a quota scope (podMatchesScopeFunc).
 fn in_scope(scope: &ScopeRequirement, spec: &PodSpec) -> Option<bool> {
     let bounded = spec.active_deadline_seconds.is_some_and(|seconds| seconds >= 0);
     Some(match scope.scope_name.as_str() {
@@ -270,14 +269,15 @@ fn in_scope(scope: &ScopeRequirement, spec: &PodSpec) -> Option<bool> {
                     &affinity.pod_anti_affinity.required_during_scheduling_ignored_during_execution,
                 )
                 .any(|term| !term.namespaces.is_empty() || term.namespace_selector.is_some());
-            // Preferred terms count too, and are not read.
+            // Preferred terms also count, but are not in the snapshot.
             return crosses.then_some(true);
         }
         _ => false,
     })
 }
 
-/// No container states cpu or memory (`pkg/apis/core/v1/helper/qos/qos.go`).
+/// Returns whether the pod is BestEffort, with no CPU or memory requests or limits
+/// (`pkg/apis/core/v1/helper/qos/qos.go`).
 fn best_effort(spec: &PodSpec) -> bool {
     let own = [&spec.resources];
     let containers =
@@ -292,7 +292,7 @@ fn best_effort(spec: &PodSpec) -> bool {
     })
 }
 
-/// Why the quotas of a namespace do not tell whether a pod is let in.
+/// Builds the obstacle for a quota that cannot be evaluated.
 pub fn unknown(namespace: &str, quota: &str, why: impl Into<String>) -> Obstacle {
     Obstacle::Undecided {
         what: format!("whether quota {quota} of namespace {namespace} rejects replacements"),
@@ -353,7 +353,7 @@ mod tests {
             ("requests.hugepages-2Mi: 1Mi", true),
             ("count/pods: 0", true),
             ("services: 0", false),
-            // What the pod is not charged refuses nothing, even where there is too much of it.
+            // A resource that the pod does not use cannot reject it, even if it is over quota.
             ("limits.memory: -1", false),
         ] {
             let name = hard.rsplit_once(": ").unwrap().0;
@@ -482,7 +482,7 @@ mod tests {
     fn a_status_that_is_not_there_tells_nothing() {
         assert!(Quota::new(&quota("", "pods: 1", "")).is_err());
         assert!(Quota::new(&quota("", "pods: many", "pods: 0")).is_err());
-        // Nothing of it is charged to pods.
+        // Pods do not count toward these resources.
         for name in ["services", "count/services", "count/jobs.batch/v1"] {
             assert!(Quota::new(&quota("", &format!("{name}: 1"), "")).is_ok(), "{name}");
         }

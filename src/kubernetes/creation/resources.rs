@@ -1,4 +1,4 @@
-//! Sums over a pod's containers, as quotas and limit ranges take them
+//! Pod-level totals of requests and limits, as quotas and LimitRanges compute them
 //! (`k8s.io/component-helpers/resource/helpers.go`, PodRequests, PodLimits).
 
 use std::collections::BTreeMap;
@@ -6,15 +6,15 @@ use std::collections::BTreeMap;
 use crate::cluster::objects::{PodSpec, ResourceList, ResourceRequirements};
 use crate::kubernetes::quantity::{Quantity, QuantityError};
 
-/// Exact amounts by resource.
+/// Exact amounts by resource name.
 pub(super) type Amounts = BTreeMap<String, Quantity>;
 
-/// A list, read.
+/// Parses the quantities in a resource list.
 pub(super) fn read(list: &ResourceList) -> Result<Amounts, QuantityError> {
     list.iter().map(|(name, text)| Ok((name.to_string(), text.try_into()?))).collect()
 }
 
-/// Combines amounts into a sum.
+/// Merges `other` into `into`, applying `combine` to each resource.
 fn merge(into: &mut Amounts, other: &Amounts, combine: impl Fn(Quantity, Quantity) -> Quantity) {
     for (name, amount) in other {
         let entry = into.entry(name.clone()).or_default();
@@ -22,8 +22,8 @@ fn merge(into: &mut Amounts, other: &Amounts, combine: impl Fn(Quantity, Quantit
     }
 }
 
-/// The sum of the containers and restartable init containers, or the largest init container with
-/// the restartable ones before it; amounts stated for the whole pod replace it.
+/// Returns the larger of two totals: all containers plus sidecars, and the largest init container
+/// plus the sidecars started before it. Pod-level resources override the result.
 fn sum(
     spec: &PodSpec,
     part: impl Fn(&ResourceRequirements) -> &ResourceList,
@@ -48,7 +48,7 @@ fn sum(
     Ok(total)
 }
 
-/// Requests of a pod; with the overhead of its runtime class, if wanted.
+/// Returns a pod's requests, optionally including its RuntimeClass overhead.
 pub(super) fn requests(spec: &PodSpec, overhead: bool) -> Result<Amounts, QuantityError> {
     let mut total = sum(spec, |resources| &resources.requests)?;
     if overhead {
@@ -57,7 +57,7 @@ pub(super) fn requests(spec: &PodSpec, overhead: bool) -> Result<Amounts, Quanti
     Ok(total)
 }
 
-/// Limits of a pod; with the overhead of its runtime class where there is a limit, if wanted.
+/// Returns a pod's limits, optionally adding the RuntimeClass overhead to those that are set.
 pub(super) fn limits(spec: &PodSpec, overhead: bool) -> Result<Amounts, QuantityError> {
     let mut total = sum(spec, |resources| &resources.limits)?;
     if overhead {

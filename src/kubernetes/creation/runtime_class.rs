@@ -1,4 +1,4 @@
-//! The runtime class that a pod names adds overhead, a node selector and tolerations
+//! The RuntimeClass plugin, which adds the class's overhead, node selector and tolerations to a pod
 //! (`plugin/pkg/admission/runtimeclass/admission.go`).
 
 use super::Obstacle;
@@ -13,7 +13,7 @@ fn class<'a>(snapshot: &'a Snapshot, spec: &PodSpec) -> Option<&'a RuntimeClass>
     snapshot.runtime_classes.find("", name(spec)?)
 }
 
-/// Merges the class into the pod.
+/// Merges the RuntimeClass's settings into the spec.
 pub(super) fn merge(snapshot: &Snapshot, spec: &mut PodSpec) {
     let Some(class) = class(snapshot, spec) else { return };
     spec.overhead = class.overhead.pod_fixed.clone().into();
@@ -27,7 +27,8 @@ pub(super) fn merge(snapshot: &Snapshot, spec: &mut PodSpec) {
     }
 }
 
-/// What stands against the pod.
+/// Returns obstacles if the RuntimeClass is missing, was not read, or conflicts with the pod's node
+/// selector.
 pub(super) fn obstacles(snapshot: &Snapshot, spec: &PodSpec) -> Vec<Obstacle> {
     let Some(name) = name(spec) else { return Vec::new() };
     let found = match snapshot.runtime_classes.get("", name) {

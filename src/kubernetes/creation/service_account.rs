@@ -1,4 +1,4 @@
-//! The service account that a pod names must exist
+//! The ServiceAccount plugin, which rejects pods whose ServiceAccount does not exist
 //! (`plugin/pkg/admission/serviceaccount/admission.go`).
 
 use super::Obstacle;
@@ -6,13 +6,13 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::objects::PodSpec;
 use crate::cluster::snapshot::{NotRead, Reason, Scope, Snapshot, Source};
 
-/// Whether an account can be missing: `default` is made again as soon as it is gone.
+/// Returns whether the account can be missing. `default` cannot, as it is recreated immediately.
 pub fn named_account(name: &str) -> bool {
     !name.is_empty() && name != "default"
 }
 
-/// What stands against the pod. Every namespace has service accounts, so files that hold none of it
-/// do not tell.
+/// Returns an obstacle if the pod's ServiceAccount is missing or was not read. Every namespace has
+/// at least one, so input files that contain none are treated as incomplete.
 pub(super) fn obstacle(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> Option<Obstacle> {
     let name = spec.service_account_name.as_deref().filter(|name| named_account(name))?;
     let accounts = &snapshot.service_accounts;

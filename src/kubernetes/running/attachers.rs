@@ -1,19 +1,21 @@
-//! A volume leaves its node only by its driver's attacher (`pkg/volume/csi/csi_attacher.go`,
-//! Detach, waits for it), and is attached to no other node before
-//! (`pkg/controller/volume/attachdetach/reconciler/reconciler.go`): until then a pod that needs it
-//! waits in `ContainerCreating`.
+//! Detects volumes that cannot move because their CSI attacher is down.
+//!
+//! Detaching waits for the driver's attacher (`pkg/volume/csi/csi_attacher.go`, Detach), and the
+//! volume is not attached elsewhere before that
+//! (`pkg/controller/volume/attachdetach/reconciler/reconciler.go`). Meanwhile the pod waits in
+//! `ContainerCreating`.
 
 use super::Obstacle;
 use crate::cluster::objects::{Meta, Node, Pod, PodSpec};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::scheduling::{Incoming, NodeSet, Placement};
 
-/// What the lease of a driver's attacher begins with (`kubernetes-csi/external-attacher`,
+/// Name prefix of an attacher's leader election Lease (`kubernetes-csi/external-attacher`,
 /// `cmd/csi-attacher/main.go`).
 const LEASE: &str = "external-attacher-leader-";
 
-/// All nodes but that of the pod that is replaced, where a volume of it is attached and nobody
-/// would detach it.
+/// Rules out every node except the old pod's if one of its volumes is attached there and no
+/// attacher is running.
 pub(super) fn obstacles(
     placement: &Placement<'_>,
     incoming: &Incoming<'_>,
@@ -46,9 +48,10 @@ pub(super) fn obstacles(
     found.filter(|obstacle| !obstacle.nodes.is_empty()).collect()
 }
 
-/// The workload with the attacher of a driver, where no pod of it runs. Whose attacher a workload
-/// has is told by a lease; without one, those of all drivers have to be away. One outside of the
-/// cluster is not known, and taken to run.
+/// Returns the driver's attacher workload if it has no running pod.
+///
+/// The attacher's Lease identifies the workload by namespace. Without a Lease, the attachers of all
+/// drivers must be down. An attacher outside the cluster is invisible and assumed to be running.
 fn away(snapshot: &Snapshot, driver: &str) -> Option<String> {
     let lease = format!("{LEASE}{driver}");
     let lease = snapshot.leases.seen().iter().find(|found| found.metadata.name == lease);

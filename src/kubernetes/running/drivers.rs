@@ -1,14 +1,16 @@
-//! Volumes of a driver that is not registered on a node are never mounted there
-//! (`pkg/volume/csi/csi_client.go`, newCsiDriverClient): the pod waits in `ContainerCreating`. The
-//! scheduler lets it through, unless an alpha feature makes it look
-//! (`pkg/scheduler/framework/plugins/nodevolumelimits/csi.go`, checkCSIDriverOnNode).
+//! Detects nodes that lack a CSI driver that the pod needs.
+//!
+//! A volume cannot be mounted where its driver is not registered (`pkg/volume/csi/csi_client.go`,
+//! newCsiDriverClient), so the pod waits in `ContainerCreating`. The scheduler checks this only
+//! with an alpha feature (`pkg/scheduler/framework/plugins/nodevolumelimits/csi.go`,
+//! checkCSIDriverOnNode).
 
 use super::Obstacle;
 use crate::cluster::objects::Node;
 use crate::kubernetes::scheduling::{Incoming, NodeSet, Placement, drivers};
 
-/// Nodes without a driver that the pod needs. Only one that is registered where the pod that it
-/// replaces runs is known to need that.
+/// Returns the nodes that lack a required driver. A driver is only known to need registration if it
+/// is registered on the old pod's node.
 pub(super) fn obstacles(
     placement: &Placement<'_>,
     incoming: &Incoming<'_>,

@@ -1,6 +1,8 @@
-//! An image is often for one operating system and one architecture, and the kubelet cannot pull or
-//! start it elsewhere (`pkg/kubelet/images/image_manager.go`, EnsureImageExists). The scheduler
-//! looks at neither.
+//! Detects nodes on which the pod's image may be unusable.
+//!
+//! Images are often built for one OS and architecture, and the kubelet cannot pull or start them on
+//! another (`pkg/kubelet/images/image_manager.go`, EnsureImageExists). The scheduler checks
+//! neither.
 
 use super::Obstacle;
 use super::kubelet_admission::{OS, others, stated_systems};
@@ -8,10 +10,11 @@ use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Node, Pod};
 use crate::kubernetes::scheduling::{Incoming, NodeSet, Placement};
 
-/// The label that every kubelet gives its node.
+/// Architecture label that the kubelet sets on its node.
 const ARCHITECTURE: &str = "kubernetes.io/arch";
 
-/// Nodes of another kind than the one on which the pod runs that is replaced.
+/// Returns the nodes whose OS or architecture differs from the old pod's node, and those that lack
+/// an image that cannot be pulled.
 pub(super) fn obstacles(
     placement: &Placement<'_>,
     incoming: &Incoming<'_>,
@@ -22,21 +25,21 @@ pub(super) fn obstacles(
         let obstacle = Obstacle {
             nodes: unproven(placement, incoming, label, others(placement, label, own)),
             certain: false,
-            // Most images are for several architectures, and few for several systems.
+            // Most images are multi-architecture, but few support several operating systems.
             only_choice: label == ARCHITECTURE,
             why: format!("its image runs on {own} now, and may not support another {kind}"),
         };
         (!obstacle.nodes.is_empty()).then_some(obstacle)
     };
-    // Where the system is stated the kubelet decides by that.
+    // If the pod declares its OS, kubelet admission decides instead.
     let system =
         stated_systems(incoming).next().is_none().then(|| obstacle(OS, "operating system"));
     let kinds = system.flatten().into_iter().chain(obstacle(ARCHITECTURE, "architecture"));
     kinds.chain(never_pulled(placement, incoming, ran_on)).collect()
 }
 
-/// Nodes that lack an image that the kubelet may not pull, and those that may: of these no replica
-/// runs on any, and they do not tell of all their images.
+/// Returns the nodes that lack, or may lack, an image with `imagePullPolicy: Never`. A node may
+/// lack it if it runs no replica and its image list is incomplete.
 fn never_pulled(
     placement: &Placement<'_>,
     incoming: &Incoming<'_>,
@@ -54,7 +57,7 @@ fn never_pulled(
         placement.index(name).into_iter().for_each(|node| nodes.remove(node));
     }
     let image = full_name(&container.image);
-    // Where it runs without being listed, the lists tell nothing.
+    // If the old pod's node does not list the image either, the lists prove nothing.
     let listed = has_image(ran_on, &image) == Some(true);
     let tells = |node: &NodeId| has_image(placement.node(*node).node(), &image).filter(|_| listed);
     let lacking: NodeSet = nodes.iter().filter(|node| tells(node) == Some(false)).collect();
@@ -74,10 +77,10 @@ fn never_pulled(
     obstacles.into_iter().filter(|obstacle| !obstacle.nodes.is_empty()).collect()
 }
 
-/// Of more images a kubelet does not tell, unless it is told to (`nodeStatusMaxImages`).
+/// Default limit on the images that a kubelet reports (`nodeStatusMaxImages`).
 const MOST_LISTED: usize = 50;
 
-/// Whether a node has an image; `None` where it does not list all that it has.
+/// Returns whether a node has an image, or `None` if it is not listed and the list is incomplete.
 fn has_image(node: &Node, image: &str) -> Option<bool> {
     let listed = &node.status.images;
     let found =
@@ -85,7 +88,7 @@ fn has_image(node: &Node, image: &str) -> Option<bool> {
     (found || !listed.is_empty() && listed.len() < MOST_LISTED).then_some(found)
 }
 
-/// `nginx` as container runtimes list it: `docker.io/library/nginx:latest`.
+/// Expands an image reference as runtimes list it: `nginx` is `docker.io/library/nginx:latest`.
 fn full_name(image: &str) -> String {
     let registry = image.split_once('/').map(|(first, _)| first);
     let registry = registry.filter(|first| first.contains(['.', ':']) || *first == "localhost");
@@ -98,13 +101,14 @@ fn full_name(image: &str) -> String {
     if tagged { name } else { format!("{name}:latest") }
 }
 
-/// Whether a pod is a Ready one of the same labels.
+/// Returns whether the pod is Ready and has all of the new pod's labels.
 fn is_replica(incoming: &Incoming<'_>, pod: &Pod) -> bool {
     let mut labels = incoming.labels.iter();
     pod.ready() && labels.all(|(key, value)| pod.metadata.labels.get(key) == Some(value))
 }
 
-/// Those of the nodes that are of a kind on which no other replica is Ready.
+/// Removes from `nodes` those whose value of `label` is known to work because a replica is Ready on
+/// such a node.
 fn unproven(
     placement: &Placement<'_>,
     incoming: &Incoming<'_>,

@@ -1,15 +1,15 @@
-//! What a kubelet rejects though the scheduler does not look at it
-//! (`pkg/kubelet/lifecycle/predicate.go`, Admit). A rejected pod is Failed, and its controller
-//! makes another.
+//! Kubelet admission checks that the scheduler does not repeat
+//! (`pkg/kubelet/lifecycle/predicate.go`, Admit). A rejected pod becomes Failed, and its controller
+//! creates another.
 
 use super::Obstacle;
 use crate::cluster::ids::NodeId;
 use crate::kubernetes::scheduling::{Incoming, NodeSet, Placement};
 
-/// The label that every kubelet gives its node.
+/// OS label that the kubelet sets on its node.
 pub(super) const OS: &str = "kubernetes.io/os";
 
-/// Nodes whose kubelet rejects a pod.
+/// Returns the nodes whose kubelet rejects the pod.
 pub(super) fn obstacles(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec<Obstacle> {
     let rejected = |own: &str| Obstacle {
         nodes: others(placement, OS, own),
@@ -24,15 +24,15 @@ pub(super) fn obstacles(placement: &Placement<'_>, incoming: &Incoming<'_>) -> V
         .collect()
 }
 
-/// The field (rejectPodAdmissionBasedOnOSField) and the pod's own label
-/// (rejectPodAdmissionBasedOnOSSelector) must be those of the node.
+/// Returns the OS names in the pod's `spec.os` (rejectPodAdmissionBasedOnOSField) and its own label
+/// (rejectPodAdmissionBasedOnOSSelector). Both must match the node.
 pub(super) fn stated_systems<'a>(
     incoming: &Incoming<'a>,
 ) -> impl Iterator<Item = &'a str> + use<'a> {
     incoming.spec.os.iter().map(|os| os.name.as_str()).chain(incoming.labels.text(OS))
 }
 
-/// Nodes with another value of a label.
+/// Returns the nodes on which `label` has a value other than `own`.
 pub(super) fn others(placement: &Placement<'_>, label: &str, own: &str) -> NodeSet {
     let mut nodes = NodeSet::default();
     let domains = placement.domains(label);
@@ -41,8 +41,8 @@ pub(super) fn others(placement: &Placement<'_>, label: &str, own: &str) -> NodeS
     nodes
 }
 
-/// Not every container runtime keeps to strict groups
-/// (rejectPodAdmissionBasedOnSupplementalGroupsPolicy). Kubelets before 1.33 do not ask.
+/// Returns the nodes whose runtime does not support `supplementalGroupsPolicy: Strict`
+/// (rejectPodAdmissionBasedOnSupplementalGroupsPolicy). Kubelets before 1.33 do not check this.
 fn groups(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Option<Obstacle> {
     let strict =
         incoming.spec.security_context.supplemental_groups_policy.as_deref() == Some("Strict");

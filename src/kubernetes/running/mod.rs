@@ -1,5 +1,8 @@
-//! Whether a pod runs on a node that the scheduler gives it, and stays: others than the scheduler
-//! have a say in that.
+//! Reasons why a pod fails to start, or to keep running, on a node that the scheduler accepts.
+//!
+//! Each file models one check outside the scheduler: kubelet admission, image pulls, runtime
+//! handlers, CSI drivers and attachers, node readiness and deletion, and taint-based eviction.
+//! [`obstacles`] runs them all. Several use the old pod's node as evidence of what the pod needs.
 
 mod attachers;
 mod drivers;
@@ -14,21 +17,20 @@ use crate::cluster::objects::Node;
 
 use super::scheduling::{Incoming, NodeSet, Placement};
 
-/// Nodes that the scheduler may give a pod, and on which it does not run, or not for long.
+/// A set of nodes that pass scheduling, but on which the pod does not run or does not last.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Obstacle {
     pub nodes: NodeSet,
-    /// Whether it is certain that the pod is never Ready there; else it may be, or become so and
-    /// end.
+    /// Whether the pod certainly never becomes Ready there. Otherwise it may, perhaps only briefly.
     pub certain: bool,
-    /// Whether it counts only where the pod finds no other node.
+    /// Whether the obstacle matters only if the pod fits no other node.
     pub only_choice: bool,
-    /// What happens to it there.
+    /// Description of what happens to the pod on these nodes.
     pub why: String,
 }
 
-/// What speaks against a pod on nodes that the filters may let it through to; the certain first.
-/// The pod that it replaces runs on a node.
+/// Returns the obstacles to running the pod, certain ones first. `ran_on` is the node of the pod
+/// that it replaces.
 pub fn obstacles(
     placement: &Placement<'_>,
     incoming: &Incoming<'_>,

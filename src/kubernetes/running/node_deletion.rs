@@ -1,11 +1,11 @@
-//! The pods of a node that is deleted are deleted after it
-//! (`pkg/controller/podgc/gc_controller.go`, gcOrphaned). Until its finalizers are gone, the
-//! scheduler takes it for any other.
+//! Detects nodes that are being deleted. The scheduler uses such a node until its finalizers are
+//! removed, and its pods are then garbage-collected (`pkg/controller/podgc/gc_controller.go`,
+//! gcOrphaned).
 
 use super::Obstacle;
 use crate::kubernetes::scheduling::Placement;
 
-/// Nodes that are being deleted.
+/// Returns the nodes that are being deleted.
 pub(super) fn obstacles(placement: &Placement<'_>) -> Option<Obstacle> {
     let nodes = placement.deleted().clone();
     (!nodes.is_empty()).then(|| Obstacle {

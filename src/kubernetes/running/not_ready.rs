@@ -1,14 +1,14 @@
-//! Nothing starts on a node that is not Ready: its kubelet does not answer, or waits for its
-//! container runtime or its network (`pkg/kubelet/kubelet.go`, SyncPod). The scheduler looks at the
-//! taints alone that come with it, and a pod may tolerate these.
+//! Detects NotReady nodes, on which no pod starts because the kubelet is down or is waiting for its
+//! runtime or network (`pkg/kubelet/kubelet.go`, SyncPod). The scheduler checks only the
+//! corresponding taints, which a pod may tolerate.
 
 use super::Obstacle;
 use crate::cluster::objects::Node;
 use crate::kubernetes::scheduling::{NodeSet, Placement};
 
-/// Nodes that are said not to be Ready.
+/// Returns the nodes whose Ready condition is present and not true.
 pub(super) fn obstacles(placement: &Placement<'_>) -> Option<Obstacle> {
-    // The API server has a Ready condition for every node soon; files may lack it.
+    // Live nodes get a Ready condition quickly, but manifests may omit it.
     let stated =
         |node: &Node| node.status.conditions.iter().any(|condition| condition.kind == "Ready");
     let waiting = NodeSet::first_of(placement.size()).split(placement.ready()).0;

@@ -1,12 +1,14 @@
-//! A container runtime refuses pods of a handler that it does not have
-//! (`pkg/kubelet/kuberuntime/kuberuntime_sandbox.go`, createPodSandbox): they wait in
-//! `ContainerCreating`. The scheduler looks at the node selector of a `RuntimeClass` alone.
+//! Detects nodes whose container runtime lacks the pod's RuntimeClass handler.
+//!
+//! The runtime rejects the sandbox (`pkg/kubelet/kuberuntime/kuberuntime_sandbox.go`,
+//! createPodSandbox), so the pod waits in `ContainerCreating`. The scheduler checks only the
+//! class's node selector.
 
 use super::Obstacle;
 use crate::cluster::objects::Node;
 use crate::kubernetes::scheduling::{Incoming, Placement};
 
-/// Nodes that list their handlers, and not the one of the pod's runtime class.
+/// Returns the nodes that list their runtime handlers and do not include the pod's.
 pub(super) fn obstacles(
     placement: &Placement<'_>,
     incoming: &Incoming<'_>,
@@ -18,7 +20,7 @@ pub(super) fn obstacles(
         let listed = &node.status.runtime_handlers;
         !listed.is_empty() && !listed.iter().any(|listed| listed.name == *handler)
     };
-    // Where it runs without being listed, the lists tell nothing.
+    // If the old pod's node does not list the handler either, the lists prove nothing.
     if handler.is_empty() || lacks(ran_on) {
         return None;
     }

@@ -1,6 +1,7 @@
-//! `NoExecute` taints that are tolerated for a time: the pod is deleted once that is over
-//! (`pkg/controller/tainteviction/taint_eviction.go`, processPodOnNode), and its controller makes
-//! another, which may come to the same node.
+//! Detects `NoExecute` taints that a pod tolerates only for `tolerationSeconds`.
+//!
+//! The pod is deleted when that time expires (`pkg/controller/tainteviction/taint_eviction.go`,
+//! processPodOnNode). Its controller creates another, which may land on the same node.
 
 use std::collections::BTreeMap;
 
@@ -8,11 +9,11 @@ use super::Obstacle;
 use crate::cluster::objects::Taint;
 use crate::kubernetes::scheduling::{Incoming, NodeSet, Placement, Written};
 
-/// Taints of a node that does not answer. They go once it does, and until then nothing starts there
-/// anyhow.
+/// Taints of an unready or unreachable node. They are ignored because they disappear when the node
+/// recovers, and nothing starts there until then.
 const PASSING: [&str; 2] = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
 
-/// Nodes that a pod must leave.
+/// Returns the nodes from which a taint would evict the pod.
 pub(super) fn obstacles(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec<Obstacle> {
     let mut leaves: BTreeMap<(i64, String), NodeSet> = BTreeMap::new();
     for node in placement.evicting().iter() {
