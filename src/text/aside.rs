@@ -1,22 +1,22 @@
-//! What is said on standard error, beside the answer.
+//! Writes progress messages and prompts to standard error.
 
 use std::fmt;
 use std::io::{self, Write};
 
-/// As `eprintln!`, which panics where nobody reads standard error any more: work that has begun in
-/// a cluster must go on then.
+/// Like `eprintln!`, but does not panic if standard error is closed. An operation that has started
+/// to change a cluster must be able to continue.
 #[macro_export]
 macro_rules! tell {
     ($($words:tt)*) => { $crate::text::aside::line(format_args!($($words)*)) };
 }
 
-/// Writes a line to standard error, if somebody reads it.
+/// Writes a line to standard error, ignoring write errors.
 pub fn line(text: fmt::Arguments<'_>) {
-    // In one piece, so that lines of several threads do not mix.
+    // Use a single write, so that lines from different threads do not interleave.
     let _ = io::stderr().write_all(format!("{text}\n").as_bytes());
 }
 
-/// Asks a question on standard error; the answer comes on the same line.
+/// Writes a prompt to standard error without a trailing newline.
 pub fn question(text: &str) {
     let mut out = io::stderr();
     let _ = out.write_all(text.as_bytes()).and_then(|()| out.flush());

@@ -1,27 +1,28 @@
-//! A line of a file with a part of it marked, as compilers show it.
+//! Renders a source line with part of it underlined, as in compiler diagnostics.
 
 use std::ops::Range;
 
 use super::{harmless, width};
 
-/// A line, and the part of it that is meant.
+/// A source line with a highlighted range.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Excerpt {
-    /// Number of the line, from 1.
+    /// The 1-based line number.
     pub line: usize,
-    /// The line.
+    /// The text of the line.
     pub text: String,
-    /// The part, in bytes of the line.
+    /// The highlighted byte range of `text`.
     pub marked: Range<usize>,
 }
 
 impl Excerpt {
-    /// Where the part begins, in characters from 1.
+    /// Returns the 1-based column of the highlight, counted in characters.
     pub fn column(&self) -> usize {
         self.part(0..self.marked.start).chars().count() + 1
     }
 
-    /// The line behind its number, and a marker below; of a long line what is around the part.
+    /// Renders the numbered line and a row of carets below it. A long line is cropped around the
+    /// highlight.
     pub fn lines(&self, columns: usize, ascii: bool) -> [String; 2] {
         let number = self.line.to_string();
         let room = columns.saturating_sub(number.len() + 3).max(8);
@@ -29,7 +30,7 @@ impl Excerpt {
         let marked = harmless(self.part(self.marked.clone()), ascii);
         let after = harmless(self.part(self.marked.end..self.text.len()), ascii);
         let mut before = harmless(before, ascii).into_owned();
-        // Of what comes before, as much as leaves half of the room.
+        // Crop from the left until the highlight fits, or has half of the width.
         while width(&before) + width(&marked).min(room / 2) > room {
             before.remove(0);
         }
@@ -45,7 +46,7 @@ impl Excerpt {
     }
 }
 
-/// As much of the text as fits.
+/// Returns the longest prefix that fits in `columns`.
 fn fitting(text: &str, columns: usize) -> String {
     let mut shown = String::new();
     for character in text.chars() {

@@ -1,4 +1,4 @@
-//! `-o json`.
+//! JSON output for `-o json`, escaped so that it is safe to print.
 
 use std::borrow::Cow;
 use std::io::{self, Write};
@@ -7,17 +7,18 @@ use serde::Serialize;
 
 use super::{is_harmless_ascii, stands};
 
-/// Writes the document as JSON, indented by two spaces, with a newline at its end, through
+/// Writes the document as JSON with two-space indentation and a trailing newline, escaped by
 /// [`plain_json`].
 ///
 /// # Errors
-/// What writing fails with.
+/// Fails if serializing or writing fails.
 pub fn write(document: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
     serde_json::to_writer_pretty(Plain(out), document)?;
     out.write_all(b"\n")
 }
 
-/// Writes on what passes through [`plain_json`]. `serde_json` hands over whole characters.
+/// A writer that applies [`plain_json`]. It relies on `serde_json` never splitting a character
+/// across writes.
 struct Plain<'a>(&'a mut dyn Write);
 
 impl Write for Plain<'_> {
@@ -36,7 +37,8 @@ impl Write for Plain<'_> {
     }
 }
 
-/// JSON with what could act on a terminal or a log escaped, which changes no value.
+/// Escapes the characters in JSON text that could act on a terminal or a CI log. The parsed value
+/// stays the same.
 pub fn plain_json(json: &str) -> Cow<'_, str> {
     let plain = |(index, character)| character == '\n' || stands(json, index, character, false);
     if json.char_indices().all(plain) {

@@ -1,20 +1,19 @@
-//! The Markdown that this tool ships: headings, paragraphs, lists and blocks of code, and nothing
-//! else.
+//! A minimal parser for the Markdown that ships with this tool. It supports only headings,
+//! paragraphs, lists and code blocks.
 
-/// A part of such a text.
+/// A Markdown block.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Part<'a> {
-    /// A heading.
     Heading(&'a str),
-    /// A paragraph, as one line.
+    /// A paragraph, joined into one line.
     Text(String),
-    /// An item of a list, as one line.
+    /// A list item, joined into one line.
     Item(String),
-    /// A block of code, with its lines.
+    /// A code block, with its line breaks.
     Code(String),
 }
 
-/// The parts of a text, in order.
+/// Parses Markdown into blocks.
 pub fn parts(text: &str) -> Vec<Part<'_>> {
     let mut parts: Vec<Part<'_>> = Vec::new();
     let mut code = false;

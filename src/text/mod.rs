@@ -1,7 +1,12 @@
-//! Text for a terminal: made harmless, measured, cut and wrapped.
+//! Escapes, measures, truncates and wraps text for a terminal.
 //!
-//! Names and messages come from the cluster or from a file, so they may hold anything. Every
-//! renderer passes them through [`harmless`] before it measures them.
+//! Names and messages come from the cluster or from files, so they may contain anything. Every
+//! renderer passes them through [`harmless`] before measuring them. [`json`] and [`shell`] escape
+//! the same characters in a way that preserves a JSON value or a shell word.
+//!
+//! The other modules are small helpers: [`aside`] writes to standard error, [`excerpt`] underlines
+//! part of a source line, [`manual`] parses the built-in Markdown, and [`scalar`] resolves YAML 1.1
+//! scalars.
 
 pub mod aside;
 pub mod excerpt;
@@ -14,45 +19,47 @@ use std::borrow::Cow;
 
 use unicode_width::UnicodeWidthChar;
 
-/// Whether a terminal would show the character as itself, in a place of its own.
+/// Returns whether a terminal displays the character as itself, in its own cell.
 ///
-/// Controls act on the terminal; marks of direction, joiners and other characters without a width
-/// change how their neighbours look. Those that are given a width all the same are named.
+/// Control characters act on the terminal. Direction marks, joiners and other zero-width characters
+/// change how their neighbors look. The listed ones behave like that despite having a width.
 pub fn is_plain(character: char) -> bool {
     !matches!(character, '\u{115f}' | '\u{2028}' | '\u{2029}' | '\u{fff9}'..='\u{fffb}')
         && character.width().is_some_and(|width| width > 0)
 }
 
-/// Whether the log of a CI job would take what begins here for a command: `##[warning]` and
-/// `##vso[…]` anywhere in a line, `::warning::` at its beginning, which may be anywhere once the
-/// text is wrapped. `::` in an address is none.
+/// Returns whether `text` starts with something that a CI log would interpret as a command.
+///
+/// `##[warning]` and `##vso[…]` work anywhere in a line. `::warning::` works only at the start of
+/// one, but wrapping can put any word there. The `::` of an IPv6 address does not count.
 fn begins_command(text: &str) -> bool {
     match text.as_bytes() {
         [b'#', b'#', next, ..] => *next == b'[' || next.is_ascii_alphabetic(),
         [b':', b':', rest @ ..] => {
             let mut word =
                 rest.iter().take_while(|byte| byte.is_ascii_alphabetic() || **byte == b'-');
+            // A letter after `f` cannot be a hex digit of an address.
             word.any(|byte| byte.to_ascii_lowercase() > b'f')
         }
         _ => false,
     }
 }
 
-/// Whether the character at the index of the text can be written as it is.
+/// Returns whether the character at byte offset `index` can be printed without escaping.
 pub fn stands(text: &str, index: usize, character: char, ascii: bool) -> bool {
     is_plain(character) && (!ascii || character.is_ascii()) && !begins_command(&text[index..])
 }
 
-/// Whether text is such that each of its characters can be written as it is: what nearly all is,
-/// told fast.
+/// Returns whether the text is printable ASCII that needs no escaping. This is the fast path for
+/// nearly all input.
 fn is_harmless_ascii(text: &[u8]) -> bool {
     let pairs = text.iter().zip(text.iter().skip(1));
     text.iter().all(|byte| matches!(byte, b' '..=b'~'))
         && !pairs.into_iter().any(|(one, next)| one == next && matches!(one, b'#' | b':'))
 }
 
-/// The text with everything that could act on a terminal or on a CI job's log written as an escape,
-/// such as `\u{1b}`; with `ascii` also everything outside of ASCII.
+/// Escapes everything that could act on a terminal or a CI log, in the form `\u{1b}`. With `ascii`,
+/// also escapes all non-ASCII characters.
 pub fn harmless(text: &str, ascii: bool) -> Cow<'_, str> {
     if is_harmless_ascii(text.as_bytes())
         || text.char_indices().all(|(index, character)| stands(text, index, character, ascii))
@@ -70,7 +77,7 @@ pub fn harmless(text: &str, ascii: bool) -> Cow<'_, str> {
     Cow::Owned(shown)
 }
 
-/// How many columns of a terminal the text takes.
+/// Returns the display width of the text in terminal columns.
 pub fn width(text: &str) -> usize {
     text.chars().map(char_width).sum()
 }
@@ -79,7 +86,7 @@ fn char_width(character: char) -> usize {
     character.width().unwrap_or(0)
 }
 
-/// The longest start of the text that fits, in bytes.
+/// Returns the length in bytes of the longest prefix that fits in `columns`.
 fn fitting(text: &str, columns: usize) -> usize {
     let mut used = 0;
     for (index, character) in text.char_indices() {
@@ -91,8 +98,8 @@ fn fitting(text: &str, columns: usize) -> usize {
     text.len()
 }
 
-/// The text in at most `columns` columns, with an ellipsis in its middle where something was left
-/// out: the start of a Kubernetes name says what it is and its end which one.
+/// Shortens text to `columns` by replacing its middle with an ellipsis. Both ends of a Kubernetes
+/// name matter: the start says what it is, and the end says which instance.
 pub fn cut_middle(text: &str, columns: usize, ascii: bool) -> String {
     if width(text) <= columns {
         return text.to_owned();
@@ -114,8 +121,8 @@ pub fn cut_middle(text: &str, columns: usize, ascii: bool) -> String {
     format!("{head}{ellipsis}{tail}")
 }
 
-/// The prose in lines of at most `columns` columns, broken at spaces; a longer word is broken
-/// behind a separator of its parts, else where the line ends.
+/// Wraps prose at spaces into lines of at most `columns`. A word that is too long is broken after a
+/// separator such as `.` or `/`, or else at the end of the line.
 pub fn wrap(text: &str, columns: usize) -> Vec<String> {
     let columns = columns.max(1);
     let mut lines = Vec::new();
@@ -137,7 +144,7 @@ pub fn wrap(text: &str, columns: usize) -> Vec<String> {
             if fits == word.len() {
                 break;
             }
-            // A character wider than the line still has to go somewhere.
+            // Always consume one character, even if it is wider than the line.
             let fits = fits.max(word.chars().next().map_or(0, char::len_utf8));
             let end = word[..fits].rfind(['.', '/', ',', '=']).map_or(fits, |index| index + 1);
             lines.push(word[..end].to_owned());
@@ -152,9 +159,8 @@ pub fn wrap(text: &str, columns: usize) -> Vec<String> {
     lines
 }
 
-/// A shell command in lines of at most `columns` columns that can still be pasted: broken at spaces
-/// between arguments, with a backslash at the end of the line. An argument that is longer stays
-/// whole.
+/// Wraps a shell command to `columns` so that it can still be pasted. Lines break between arguments
+/// and end in a backslash. An argument that is too long is not split.
 pub fn wrap_command(command: &str, columns: usize) -> Vec<String> {
     const INDENT: &str = "  ";
     if width(command) <= columns {
@@ -163,8 +169,7 @@ pub fn wrap_command(command: &str, columns: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for argument in arguments(command) {
         match lines.last_mut() {
-            // The blank before the argument, and the blank and the backslash that may have to
-            // follow it.
+            // Reserve one space before the argument, and a space and a backslash after it.
             Some(line) if width(line) + 1 + width(argument) + 2 <= columns => {
                 line.push(' ');
                 line.push_str(argument);
@@ -179,7 +184,7 @@ pub fn wrap_command(command: &str, columns: usize) -> Vec<String> {
     lines
 }
 
-/// The command's arguments as they are written, quotes and backslashes included.
+/// Splits a command into its arguments, keeping quotes and backslashes as written.
 pub fn arguments(command: &str) -> Vec<&str> {
     let mut found = Vec::new();
     let mut start = 0;
@@ -272,7 +277,7 @@ mod tests {
             ["set", "csi-driver-nfs.controller.", "topologySpreadConstraints"]
         );
         assert_eq!(wrap("abcdefgh", 5), ["abcde", "fgh"]);
-        // Each line costs what it takes, not what is left.
+        // Wrapping must take linear time, so a line must not measure the rest of the word.
         assert_eq!(wrap(&"w".repeat(4_000_000), 40).len(), 100_000);
     }
 

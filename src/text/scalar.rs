@@ -1,20 +1,18 @@
-//! Plain scalars as helm resolves them: by YAML 1.1, where `yes` is true and `010` is 8
-//! (`sigs.k8s.io/yaml/goyaml.v2/resolve.go`).
+//! Resolves plain YAML scalars as Helm does. Helm follows YAML 1.1, where `yes` is true and `010`
+//! is 8 (`sigs.k8s.io/yaml/goyaml.v2/resolve.go`).
 
-/// What a plain scalar can be.
+/// The value of a plain (unquoted) scalar.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Scalar {
-    /// Nothing.
     Null,
-    /// `true` or `false`.
+    /// A boolean.
     Flag(bool),
-    /// A number.
     Number(f64),
-    /// Text.
+    /// A string.
     Text(String),
 }
 
-/// What a plain scalar means.
+/// Resolves a plain scalar to its type and value.
 pub fn resolve(text: &str) -> Scalar {
     match text {
         "" | "~" | "null" | "Null" | "NULL" => Scalar::Null,
@@ -28,7 +26,8 @@ pub fn resolve(text: &str) -> Scalar {
     }
 }
 
-/// Underscores divide digits; a leading 0 means octal, unless there is an 8 or a 9.
+/// Parses a YAML 1.1 number. Underscores are ignored, and a leading 0 means octal unless the number
+/// contains an 8 or a 9.
 fn number(text: &str) -> Option<f64> {
     if !text.starts_with(|first: char| first.is_ascii_digit() || "+-.".contains(first)) {
         return None;
@@ -48,7 +47,7 @@ fn number(text: &str) -> Option<f64> {
     };
     let whole = body.bytes().all(|byte| byte.is_ascii_alphanumeric());
     if let Some(value) = whole.then(|| u64::from_str_radix(body, radix).ok()).flatten() {
-        // Counts are far below what a float holds exactly.
+        // Counts in values files are far below the range in which `f64` loses precision.
         #[expect(clippy::cast_precision_loss)]
         return Some(sign * value as f64);
     }

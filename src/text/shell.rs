@@ -1,10 +1,10 @@
-//! Words that a shell reads as they were meant.
+//! Shell quoting for commands that the user may paste.
 
 use std::borrow::Cow;
 
 use super::{arguments, harmless, stands};
 
-/// Quotes a word for a POSIX shell, where it needs it.
+/// Quotes a word for a POSIX shell, unless it is safe as it is.
 pub fn shell_quote(word: &str) -> String {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"_@%+=:,./-".contains(&byte);
     if !word.is_empty() && word.bytes().all(plain) {
@@ -14,8 +14,8 @@ pub fn shell_quote(word: &str) -> String {
     }
 }
 
-/// The command line as it can be shown. A word with something that must not be is quoted as `$'…'`,
-/// which bash and zsh read back, so that it still means the same when it is pasted.
+/// Makes a command line safe to display. A word with unsafe characters is rewritten as `$'…'`,
+/// which bash and zsh decode, so the pasted command keeps its meaning.
 pub fn shown(command: &str, ascii: bool) -> Cow<'_, str> {
     if let Cow::Borrowed(command) = harmless(command, ascii) {
         return Cow::Borrowed(command);
@@ -27,7 +27,7 @@ pub fn shown(command: &str, ascii: bool) -> Cow<'_, str> {
     Cow::Owned(words.collect::<Vec<_>>().join(" "))
 }
 
-/// What a shell reads from a word that is quoted as [`shell_quote`] does.
+/// Reverses [`shell_quote`].
 pub fn unquoted(word: &str) -> String {
     let mut text = String::with_capacity(word.len());
     let (mut quoted, mut escaped) = (false, false);
@@ -45,6 +45,7 @@ pub fn unquoted(word: &str) -> String {
     text
 }
 
+/// Quotes text as `$'…'`, with Unicode escapes for unsafe characters.
 fn written_out(text: &str, ascii: bool) -> String {
     let mut word = "$'".to_owned();
     for (index, character) in text.char_indices() {

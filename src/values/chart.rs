@@ -1,41 +1,42 @@
-//! Which chart values are for: the operator's own, or GPUStack's, which carries it.
+//! Detects which chart a set of values is for: the operator chart, or the GPUStack chart that
+//! includes it as a subchart.
 
 use crate::gpustack::setting::{CARRIED_BELOW, Home};
 
 use super::reader::{Data, Entry, Map, Node};
 
-/// The key below which GPUStack's chart has the values of the operator's.
+/// The key under which the GPUStack chart nests the operator chart's values.
 const CARRIED: &str = "gpustack-operator";
 
-/// Keys that GPUStack's chart has, and the operator's has not.
+/// Top-level keys that only the GPUStack chart has.
 const GPUSTACKS: [&str; 3] = ["higress-core", "higressPlugins", "server"];
 
-/// A chart of GPUStack's.
+/// The chart that a release installs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Of {
-    /// Nobody said; the keys tell.
+    /// The chart is not stated, so it is detected from the keys.
     #[default]
     Unknown,
     Operator,
-    /// GPUStack's own.
+    /// The GPUStack chart, which includes the operator chart.
     Gpustack,
 }
 
-/// A release, as far as its file tells.
+/// What the input files reveal about a Helm release.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Release {
-    /// Its chart.
+    /// The chart that the release installs.
     pub of: Of,
-    /// Where the operator's keys stand, and for which version of its chart.
+    /// The key prefix of the operator's values, and the operator chart's version.
     pub home: Home,
-    /// What is set beside them, for GPUStack's chart.
+    /// The parent chart's own values, outside the operator's key.
     pub beside: Map,
-    /// Other sources of values that the release names, and that were not given.
+    /// Other value sources that the release refers to, but that were not given as input.
     pub more: Vec<String>,
 }
 
 impl Of {
-    /// The chart of a name, an address or a path.
+    /// Identifies the chart from a name, URL or path.
     pub fn named(text: &str) -> Option<Self> {
         let has = |name: &str| text.contains(name);
         match () {
@@ -46,7 +47,8 @@ impl Of {
     }
 }
 
-/// Takes the operator's values out of those of its release.
+/// Extracts the operator chart's values from a release's values, and updates `release` with what
+/// was detected.
 pub fn of_operator(mut root: Map, release: &mut Release) -> Map {
     let carries = match release.of {
         Of::Operator => false,
@@ -60,7 +62,7 @@ pub fn of_operator(mut root: Map, release: &mut Release) -> Map {
         return root;
     }
     release.home.below = CARRIED_BELOW;
-    // Without one of GPUStack's own keys another chart may carry both.
+    // Without a GPUStack-only key, the parent could be any umbrella chart.
     if GPUSTACKS.iter().any(|key| root.get(key).is_some()) {
         release.of = Of::Gpustack;
     }
@@ -69,7 +71,7 @@ pub fn of_operator(mut root: Map, release: &mut Release) -> Map {
         Some(Entry { value: Node { data: Data::Map(map), .. }, .. }) => map,
         _ => Map::default(),
     };
-    // What a chart has there, the charts that it carries have too, and it wins.
+    // Helm passes `global` down to subcharts, and the parent's values take precedence.
     if let Some(global) = root.get("global") {
         own.merge(Map { entries: vec![global.clone()], lost: Vec::new() });
     }

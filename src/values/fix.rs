@@ -1,8 +1,8 @@
-//! Mends what has one right fix, and leaves the rest of a file as it is: order, comments, line
-//! ends, encoding.
+//! Applies the lint fixes that are unambiguous, and preserves the rest of each file: key order,
+//! comments, line endings and encoding.
 //!
-//! What does nothing under a wrong name may do harm under the right one: a budget that never allows
-//! an eviction, say. Such a fix is left to whoever knows what was meant.
+//! A setting that is ignored under a misspelled key may be harmful under the correct one, such as a
+//! PDB that never allows an eviction. Those fixes are withheld and left to the user.
 
 use std::collections::BTreeSet;
 
@@ -15,22 +15,22 @@ use super::readable;
 use super::releases::releases;
 use super::source::{Source, Unreadable};
 
-/// A fix may bring up another mistake that can be mended.
+/// Maximum number of fix passes. One fix can reveal another fixable mistake.
 const PASSES: usize = 10;
 
-/// Files as they should be.
+/// The result of applying fixes.
 #[derive(Clone, Debug)]
 pub struct Mended {
-    /// The files.
+    /// The fixed files.
     pub sources: Vec<Source>,
-    /// Fixes that were left out, with the harm that each would do.
+    /// A message for each withheld fix, explaining the harm that it would do.
     pub withheld: Vec<String>,
 }
 
-/// The files as they should be.
+/// Applies all safe fixes, and repeats until none is left.
 ///
 /// # Errors
-/// What helm would refuse; a file that others fill in or encrypt, where it would be changed.
+/// Fails if Helm would reject a file, or if a fix would modify a template or an encrypted file.
 pub fn mended(
     mut sources: Vec<Source>,
     known: &Release,
@@ -57,7 +57,8 @@ pub fn mended(
     Ok(Mended { sources, withheld })
 }
 
-/// The faults whose fixes do no harm.
+/// Returns the faults whose fixes introduce no new harmful fault. Tries all fixes together first,
+/// and otherwise adds them greedily.
 pub fn harmless<'f>(
     sources: &[Source],
     known: &Release,
@@ -83,7 +84,7 @@ pub fn harmless<'f>(
     kept
 }
 
-/// What a fix would bring up, at its line.
+/// Explains why a fix is withheld, with its file and line.
 fn why_not(
     sources: &[Source],
     known: &Release,
@@ -102,7 +103,7 @@ fn why_not(
     format!("{}:{line} stays as it is: if it were fixed automatically, {why}", source.name)
 }
 
-/// What an upgrade with these faults breaks.
+/// Returns the code and path of each fault that would break something on upgrade.
 fn harm(faults: &[Fault]) -> BTreeSet<(&'static str, String)> {
     let breaks = |fault: &&Fault| {
         fault.severity == Severity::Unsafe
@@ -119,10 +120,10 @@ fn harm(faults: &[Fault]) -> BTreeSet<(&'static str, String)> {
     broken.map(|fault| (fault.code.as_str(), fault.path.clone())).collect()
 }
 
-/// The files with these fixes made.
+/// Returns the files with `fixes` applied.
 fn edited(sources: &[Source], fixes: &[&Fault]) -> Vec<Source> {
     let mut edits: Vec<&Edit> = fixes.iter().flat_map(|fault| &fault.edits).collect();
-    // From the end, so that the places before stay where they are.
+    // Apply edits back to front, so that earlier offsets stay valid.
     edits.sort_by_key(|edit| std::cmp::Reverse(edit.at));
     let file = |(file, source): (usize, &Source)| {
         let own = edits.iter().copied().filter(|edit| edit.at.file == file);
@@ -131,7 +132,8 @@ fn edited(sources: &[Source], fixes: &[&Fault]) -> Vec<Source> {
     sources.iter().enumerate().map(file).collect()
 }
 
-/// A text with edits made, the last place first; of two that overlap the later one.
+/// Applies edits that are sorted by descending position. Of two overlapping edits, only the one
+/// later in the text is applied.
 fn changed<'a>(text: &str, edits: impl Iterator<Item = &'a Edit>) -> String {
     let mut changed = text.to_owned();
     let mut untouched = text.len();

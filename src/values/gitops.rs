@@ -1,5 +1,4 @@
-//! Where tools keep a release's values within files of their own: Flux, Argo CD, k3s, helmfile and
-//! kustomize.
+//! Extracts Helm values from the manifests of Flux, Argo CD, k3s, helmfile and kustomize.
 
 use super::chart::Of;
 use super::reader::{Data, Documents, Entry, Map, Node};
@@ -7,29 +6,29 @@ use super::source::{Source, Spot, Unreadable};
 use super::within;
 use crate::gpustack::setting::{Version, version};
 
-/// A release that a file describes.
+/// A Helm release that is declared in a manifest.
 #[derive(Clone, Debug, Default)]
 pub struct Held {
-    /// Kind and name: of one release a later file may say more.
+    /// The kind and name, which identify the release when a later file patches it.
     pub name: String,
-    /// Its chart: `None` where that is none of GPUStack's.
+    /// The release's chart, or `None` if it is not a GPUStack chart.
     pub of: Option<Of>,
-    /// Version of its chart, if that is the operator's.
+    /// The chart version, which is only used for the operator chart.
     pub version: Option<Version>,
-    /// Its values, in the order in which they are merged.
+    /// The layers of values, in merge order.
     pub values: Vec<Map>,
-    /// Other sources of values that it names.
+    /// Other value sources that the release refers to.
     pub more: Vec<String>,
-    /// Texts whose parts cannot be changed by themselves.
+    /// Embedded YAML strings whose contents cannot be edited in place.
     pub solid: Vec<Spot>,
-    /// Anchors within texts that an alias refers to.
+    /// Anchors inside embedded YAML strings that an alias refers to.
     pub anchors: Vec<Spot>,
 }
 
-/// The releases that a file describes; `None` where it holds values alone.
+/// Returns the releases that a file declares, or `None` if it is a plain values file.
 ///
 /// # Errors
-/// Values in a text that is no YAML.
+/// Fails if an embedded values string is not valid YAML.
 pub fn held(source: &Source, documents: &Documents) -> Result<Option<Vec<Held>>, Unreadable> {
     let finder = Finder { source, roots: &documents.roots };
     let mut found = Vec::new();
@@ -46,24 +45,25 @@ struct Finder<'a> {
     roots: &'a [Node],
 }
 
-/// The text below these keys.
+/// Returns the string at the path `keys`.
 fn text<'a>(node: &'a Node, keys: &[&str]) -> Option<&'a str> {
     node.find(keys).and_then(Node::text)
 }
 
-/// The entry of the last of these keys.
+/// Returns the map entry at the path `keys`.
 fn entry<'a>(node: &'a Node, keys: &[&str]) -> Option<&'a Entry> {
     let (last, before) = keys.split_last()?;
     node.find(before)?.map()?.get(last)
 }
 
-/// The items of a list of text.
+/// Returns the string items of a list.
 fn texts(node: Option<&Node>) -> impl Iterator<Item = String> {
     node.map(Node::items).unwrap_or_default().iter().filter_map(Node::text).map(str::to_owned)
 }
 
 impl Finder<'_> {
-    /// Adds the releases of a document; tells whether it is one that describes releases.
+    /// Adds a document's releases to `found`. Returns whether the document is a kustomization or a
+    /// helmfile, which need not have `apiVersion` and `kind`.
     fn look(&self, root: &Node, found: &mut Vec<Held>) -> Result<bool, Unreadable> {
         let kind = text(root, &["kind"]).unwrap_or_default();
         match (text(root, &["apiVersion"]).unwrap_or_default().split('/').next(), kind) {
@@ -94,7 +94,7 @@ impl Finder<'_> {
         Ok(!charts.is_empty() || !releases.is_empty())
     }
 
-    /// A release of Flux: its own values win over those that it takes from elsewhere.
+    /// Reads a Flux `HelmRelease`. Its inline values override those from `valuesFrom`.
     fn flux(&self, root: &Node) -> Result<Held, Unreadable> {
         let spec = ["spec", "chart", "spec"];
         let chart = text(root, &[&spec[..], &["chart"]].concat());
@@ -118,7 +118,7 @@ impl Finder<'_> {
         Ok(held)
     }
 
-    /// The sources of an application, each of which may be a chart.
+    /// Reads each Helm source of an Argo CD application.
     fn argo(&self, root: &Node, spec: &[&str], found: &mut Vec<Held>) -> Result<(), Unreadable> {
         let Some(spec) = root.find(spec) else { return Ok(()) };
         let several = spec.find(&["sources"]).map(Node::items).unwrap_or_default();
@@ -128,7 +128,7 @@ impl Finder<'_> {
             let names = [said("chart"), said("path"), said("repoURL")];
             let mut held = self.named(root, names, said("targetRevision"));
             held.more.extend(texts(helm.find(&["valueFiles"])));
-            // An object takes the place of the text as a whole.
+            // `valuesObject` replaces `values` entirely instead of being merged with it.
             let object = entry(helm, &["valuesObject"]).filter(|entry| !entry.value.is_empty());
             self.add(&mut held, object.or_else(|| entry(helm, &["values"])))?;
             let parameters = helm.find(&["parameters"]).map(Node::items).unwrap_or_default();
@@ -138,7 +138,7 @@ impl Finder<'_> {
         Ok(())
     }
 
-    /// A chart of k3s and RKE2, or what is configured of one.
+    /// Reads a k3s or RKE2 `HelmChart` or `HelmChartConfig`.
     fn k3s(&self, root: &Node) -> Result<Held, Unreadable> {
         let said = |key| text(root, &["spec", key]);
         let mut held = self.named(root, [said("chart"), said("repo"), None], said("version"));
@@ -151,7 +151,8 @@ impl Finder<'_> {
         Ok(held)
     }
 
-    /// A release by the name of its object, and its chart by the first of these that tells.
+    /// Creates a release named after its object. The first recognized entry of `charts` determines
+    /// the chart.
     fn named(&self, root: &Node, charts: [Option<&str>; 3], tag: Option<&str>) -> Held {
         let said = |key| text(root, &["metadata", key]).unwrap_or_default();
         let name = said("name");
@@ -159,14 +160,14 @@ impl Finder<'_> {
         let unsaid = charts.iter().all(Option::is_none);
         Held {
             name: format!("{}/{name}", text(root, &["kind"]).unwrap_or_default()),
-            // A patch of a release does not name its chart again.
+            // A patch does not repeat the chart, so fall back to the object's name.
             of: chart.or_else(|| Of::named(name).filter(|_| unsaid).map(|_| Of::Unknown)),
             version: tag.and_then(version),
             ..Held::default()
         }
     }
 
-    /// Adds values that are a map, or a text that is one.
+    /// Adds a layer of values, given as a map or as a YAML string.
     fn add(&self, held: &mut Held, entry: Option<&Entry>) -> Result<(), Unreadable> {
         let Some(entry) = entry else { return Ok(()) };
         match &entry.value.data {
@@ -184,7 +185,7 @@ impl Finder<'_> {
     }
 }
 
-/// A release of a helmfile.
+/// Reads a helmfile release.
 fn helmfile(release: &Node) -> Held {
     let said = |key| text(release, &[key]);
     let values = release.find(&["values"]).map(Node::items).unwrap_or_default();
@@ -204,7 +205,7 @@ fn helmfile(release: &Node) -> Held {
     }
 }
 
-/// A chart of a kustomization.
+/// Reads a chart entry of a kustomization.
 fn kustomize(chart: &Node) -> Held {
     let said = |key| text(chart, &[key]);
     let files = said("valuesFile").map(str::to_owned).into_iter();
@@ -218,13 +219,13 @@ fn kustomize(chart: &Node) -> Held {
     }
 }
 
-/// A name with a value, as for helm's `--set`.
+/// Converts a `name` and `value` pair to values, as `helm --set` does.
 fn parameter(item: &Node) -> Option<Map> {
     let entry = entry(item, &["name"])?;
     Some(nested(entry.value.text()?, entry.value.at, item.find(&["value"])?))
 }
 
-/// A key with dots as maps within each other.
+/// Expands a dotted key into nested maps.
 fn nested(path: &str, at: Spot, value: &Node) -> Map {
     let data = match &value.data {
         Data::Text(text) => super::reader::plain(text),

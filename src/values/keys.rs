@@ -1,7 +1,8 @@
-//! The keys of the operator's chart: what each takes, and what nothing reads.
+//! The schema of the operator chart's values: the type of each key, and common keys that the chart
+//! ignores.
 //!
-//! As of gpustack-operator's chart with Kueue 0.18, NFD 0.19, csi-driver-nfs 4.13 and csi-driver-s3
-//! 0.43; `tests/values/README.md` says how to hold the table against a chart.
+//! The table matches the gpustack-operator chart with Kueue 0.18, NFD 0.19, csi-driver-nfs 4.13 and
+//! csi-driver-s3 0.43. `tests/values/README.md` explains how to check it against a chart.
 
 use std::collections::HashMap;
 use std::sync::LazyLock;
@@ -10,37 +11,37 @@ use Takes::{
     Any, Choice, Count, Entries, Flag, Keys, Labels, Meant, Nothing, Object, Share, Texts,
 };
 
-/// What a key takes.
+/// The type of value that a key accepts, or the reason why the key is ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Takes {
-    /// A map: keys of this table, and these, below which nothing matters here.
+    /// A map. Its valid keys are its children in [`KEYS`], plus these, whose values are not
+    /// checked.
     Keys(&'static [&'static str]),
-    /// Whatever it is.
+    /// Any value.
     Any,
-    /// `true` or `false`.
+    /// A boolean.
     Flag,
-    /// A whole number.
+    /// An integer.
     Count,
-    /// A whole number or a percentage.
+    /// An integer or a percentage.
     Share,
-    /// One of these words.
+    /// One of these strings.
     Choice(&'static [&'static str]),
-    /// A map of text.
+    /// A map of strings.
     Labels,
     /// A list of maps.
     Entries,
-    /// A list of texts.
+    /// A list of strings.
     Texts,
-    /// A map as the API server has it.
+    /// A map that is passed to the API server unchanged.
     Object,
-    /// Nothing reads it; this key was probably meant.
+    /// An ignored key, with the key that was probably intended.
     Meant(&'static str),
-    /// Nothing reads it, and no other key does the same. What does.
+    /// An ignored key that has no equivalent, with advice on what to do instead.
     Nothing(&'static str),
 }
 
-/// Every key that matters, and maps with the names of the others in them; the first is the file
-/// itself.
+/// The type of every key that the linter checks, by dotted path. The first entry is the root map.
 pub const KEYS: &[(&str, Takes)] = &[
     (
         "",
@@ -88,7 +89,7 @@ pub const KEYS: &[(&str, Takes)] = &[
         "gpustack-operator",
         Nothing("what is below it belongs one level up, unless another chart carries this one"),
     ),
-    // Other charts under the same umbrella may read more of it.
+    // Other charts under the same umbrella may read further global keys.
     (
         "global",
         Keys(&[
@@ -424,7 +425,7 @@ const ONLY_MIN: &str = "the PDB takes minAvailable alone";
 const OWN_BUDGET: &str = "the chart renders no PDB for it: apply one of your own";
 const DAEMON: &str = "a DaemonSet has one pod a node";
 
-/// What NFD's master, gc and worker have besides.
+/// Unchecked keys of NFD's master, gc and worker.
 const NFD_POD: &[&str] = &[
     "annotations",
     "config",
@@ -465,7 +466,7 @@ const NFD_POD: &[&str] = &[
 static TABLE: LazyLock<HashMap<&'static str, Takes>> =
     LazyLock::new(|| KEYS.iter().copied().collect());
 
-/// What the key at a path takes; `None` where the chart has none.
+/// Returns the type of the key at `path`, or `None` if the key is unknown.
 pub fn takes(path: &str) -> Option<Takes> {
     let known = TABLE.get(path).copied();
     known.or_else(|| {
@@ -477,7 +478,7 @@ pub fn takes(path: &str) -> Option<Takes> {
     })
 }
 
-/// The keys that do something in the map at a path, without the path.
+/// Returns the names of the keys that the chart reads in the map at `path`.
 pub fn within(path: &str) -> Vec<&'static str> {
     let mut keys: Vec<&str> = KEYS
         .iter()
@@ -508,7 +509,7 @@ mod tests {
                 "{path}: its map"
             );
             if let Meant(meant) = takes {
-                // `strategy.type` lies within an object.
+                // `strategy.type` is inside an `Object`, so look up its parent.
                 let known = super::takes(meant).or_else(|| super::takes(meant.rsplit_once('.')?.0));
                 assert!(
                     !matches!(known, None | Some(Meant(_) | Nothing(_))),

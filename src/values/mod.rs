@@ -1,17 +1,20 @@
-//! Helm values for GPUStack's operator chart: read with places, held against the chart, and
-//! written.
+//! Reads, lints, fixes and generates Helm values for GPUStack's operator chart.
 //!
 //! ```text
-//! files ─► source (text, lines) ─► reader (values, each with its place) ─► gitops (where a tool keeps them)
-//!                                                                             │
-//!             releases: merged, as helm merges `-f a -f b` ◄──────────────────┘
+//! files ─► source (decoded text) ─► reader (YAML with locations) ─► gitops (values in manifests)
+//!                                                                      │
+//!             releases (merged like `helm -f a -f b`) ◄────────────────┘
 //!                 │
 //!                 └──► lint (rules) ─► faults ─► fix (`--fix`)
 //!                       ▲
-//!                     keys (what the chart reads)
+//!                     keys (the chart's schema)
 //! ```
-//! [`Setting`](crate::gpustack::setting::Setting) is a key with its value. Every remedy of this
-//! tool that lies in the values is made of them, and so is what `generate` writes.
+//!
+//! [`chart`] extracts the operator's values if it is installed as a subchart, and [`readable`]
+//! detects templates and encrypted files. [`generate`] writes a new values file for a cluster.
+//!
+//! A [`Setting`](crate::gpustack::setting::Setting) is a key with its value. Generated files, and
+//! all remedies that change Helm values, are built from settings.
 
 pub mod chart;
 pub mod fix;

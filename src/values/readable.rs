@@ -1,6 +1,6 @@
-//! Files that are no values yet: templates that have to be filled in, and what is encrypted.
+//! Detects files that need preprocessing before they are values: templates and encrypted files.
 //!
-//! Such a file is read as far as nothing that matters is open, and never written to.
+//! Such a file is linted as long as no relevant value is a placeholder. It is never modified.
 
 use crate::text::shell::shell_quote;
 
@@ -8,25 +8,25 @@ use super::keys::{self, Takes};
 use super::reader::{Data, Map, Node, Values};
 use super::source::{Source, Spot, Unreadable};
 
-/// What a file is, with the command that makes values of it.
+/// A templated or encrypted file, with the command that turns it into plain values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Raw {
-    /// What it is, as the rest of "it is …".
+    /// A description of the file that completes "it is …".
     pub what: String,
     pub command: String,
-    /// Whether it is no YAML for that.
+    /// Whether the templating or encryption can make the file invalid YAML.
     pub breaks: bool,
-    /// Where that shows.
+    /// The byte offset of the first marker.
     offset: usize,
 }
 
-/// What comes after each command.
+/// The lint command that the preprocessed output is piped to.
 const LINT: &str = "kubectl gpustack-ha values lint -";
 
-/// A value that SOPS has encrypted.
+/// The prefix of a SOPS-encrypted value.
 const ENCRYPTED: &str = "ENC[AES256_GCM,";
 
-/// What of a file has to be made readable first, if it is no plain one.
+/// Returns the preprocessing that a file needs, or `None` for plain YAML.
 pub fn raw(source: &Source) -> Option<Raw> {
     sealed(source).or_else(|| template(source))
 }
@@ -38,7 +38,7 @@ fn file(source: &Source) -> String {
     }
 }
 
-/// SOPS and Ansible's vault leave a mark of their own.
+/// Detects files encrypted by SOPS or Ansible Vault from their markers.
 fn sealed(source: &Source) -> Option<Raw> {
     let text = &source.text;
     let file = file(source);
@@ -53,7 +53,7 @@ fn sealed(source: &Source) -> Option<Raw> {
     Some(Raw { what: "encrypted by SOPS".to_owned(), command, breaks: false, offset })
 }
 
-/// The first thing in a text that somebody fills in.
+/// Detects a template from its first placeholder.
 fn template(source: &Source) -> Option<Raw> {
     let mut start = 0;
     for line in source.text.split_inclusive('\n') {
@@ -65,7 +65,8 @@ fn template(source: &Source) -> Option<Raw> {
     None
 }
 
-/// What is to be filled in within a line. In a comment only what leaves out other lines counts.
+/// Finds the first template marker in a line. In a comment, only control directives count, because
+/// they can remove other lines.
 fn mark(line: &str) -> Option<(usize, &'static str)> {
     let comment = line.trim_start().starts_with('#');
     let found = ["{%", "{{", "${"].into_iter().filter_map(|mark| Some((line.find(mark)?, mark)));
@@ -75,7 +76,7 @@ fn mark(line: &str) -> Option<(usize, &'static str)> {
         said.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_').next()?;
     let counts = match mark {
         "${" => !comment && !word.is_empty(),
-        // A map within a map is no template.
+        // Without a closing `}}`, this is a nested YAML flow map.
         "{{" if !said.contains("}}") => false,
         _ if comment => ["if", "else", "end", "endif", "range", "for", "with"].contains(&word),
         _ => true,
@@ -83,6 +84,7 @@ fn mark(line: &str) -> Option<(usize, &'static str)> {
     counts.then_some((offset, mark))
 }
 
+/// Guesses the template engine from the marker and the file, and suggests a command to render it.
 fn filled_in(source: &Source, mark: &str, offset: usize) -> Raw {
     let (file, text) = (file(source), &source.text);
     let jinja = text.contains("{%") || source.name.ends_with(".j2");
@@ -117,7 +119,7 @@ fn filled_in(source: &Source, mark: &str, offset: usize) -> Raw {
 }
 
 impl Raw {
-    /// Why a change of the file is not written.
+    /// Builds the error for `--fix` refusing to modify the file.
     pub fn unwritten(&self, source: &Source) -> Unreadable {
         Unreadable {
             name: source.name.clone(),
@@ -127,7 +129,7 @@ impl Raw {
         }
     }
 
-    /// The file as an error.
+    /// Builds the error for a file that cannot be linted without preprocessing.
     pub fn unreadable(&self, source: &Source, at: Option<usize>) -> Unreadable {
         let what = format!("it is {}, and what stands here is not known", self.what);
         Unreadable {
@@ -137,16 +139,17 @@ impl Raw {
     }
 }
 
-/// A value that matters and that is not known yet.
+/// Checks that no value that the linter needs is a placeholder or encrypted.
 ///
 /// # Errors
-/// There is one.
+/// Fails at the first such value.
 pub fn known(values: &Values) -> Result<(), Unreadable> {
     let Some(at) = open("", &values.root) else { return Ok(()) };
     let source = &values.sources[at.file];
     raw(source).map_or(Ok(()), |raw| Err(raw.unreadable(source, Some(at.start))))
 }
 
+/// Returns the first placeholder in a key, or in a value that the linter checks.
 fn open(path: &str, map: &Map) -> Option<Spot> {
     map.entries.iter().find_map(|entry| {
         let below =
@@ -163,7 +166,7 @@ fn open(path: &str, map: &Map) -> Option<Spot> {
     })
 }
 
-/// The first placeholder anywhere in a value.
+/// Returns the first placeholder at any depth in a value.
 fn within(node: &Node) -> Option<Spot> {
     match &node.data {
         Data::Text(text) => placeholder(text).then_some(node.at),

@@ -1,7 +1,7 @@
-//! YAML as helm reads it, each value with its place.
+//! Parses YAML as Helm does, and keeps the source location of every value.
 //!
-//! Of a key that is given twice the last one counts, whole. What an alias or a merge brings in
-//! stands where that is written.
+//! If a key is repeated, its last value replaces the earlier ones entirely. Values that come from
+//! an alias or a merge key are located where the alias is written.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -15,87 +15,85 @@ use super::chart::Release;
 use super::releases::releases;
 use super::source::{Source, Spot, Unreadable};
 
-/// Nesting of a file, with what its aliases bring in.
+/// Maximum nesting depth, after aliases are expanded.
 const DEPTH: usize = 100;
 
-/// Values that a file may have once its aliases are written out.
+/// Maximum number of values that aliases may expand to.
 const SIZE: usize = 2_000_000;
 
-/// A value.
+/// A YAML value with its source location.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Node {
-    /// Where it stands.
+    /// The location of the value.
     pub at: Spot,
     pub data: Data,
 }
 
-/// What a value is.
+/// The content of a YAML value.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Data {
-    /// Nothing: it takes a default away.
+    /// Null, which removes the chart's default.
     Null,
-    /// `true` or `false`.
+    /// A boolean.
     Flag(bool),
-    /// A number.
     Number(f64),
-    /// Text.
+    /// A string.
     Text(String),
-    /// A list.
     List(Vec<Node>),
-    /// A map.
     Map(Map),
 }
 
-/// A map, with the keys of it that do not count.
+/// A YAML map, including its overridden duplicate keys.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Map {
-    /// What counts.
+    /// The effective entries.
     pub entries: Vec<Entry>,
-    /// Keys that are given again further down, and where.
+    /// Entries that a later duplicate overrides, each with the location of that duplicate.
     pub lost: Vec<(Entry, Spot)>,
 }
 
-/// A key with its value.
+/// A key-value pair in a map.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
     pub key: String,
-    /// Where the key stands.
+    /// The location of the key.
     pub at: Spot,
     pub value: Node,
 }
 
-/// What one or more files say of a release together.
+/// The merged values of one release, from one or more files.
 #[derive(Clone, Debug, Default)]
 pub struct Values {
-    /// The files, in the order in which helm takes them.
+    /// The input files, in Helm's merge order.
     pub sources: Arc<[Source]>,
-    /// What counts of them, for the operator's chart.
+    /// The effective values of the operator chart.
     pub root: Map,
-    /// The first key of each further document, which helm does not read.
+    /// The first key of each file's second YAML document, which Helm does not read.
     pub unread: Vec<(String, Spot)>,
-    /// Anchors that an alias refers to: what holds one has a use, whatever reads it.
+    /// Anchors that an alias refers to. A key that holds one is in use even if the chart ignores
+    /// it.
     pub anchors: Vec<Spot>,
-    /// Texts that hold values, and whose parts cannot be changed by themselves.
+    /// Embedded YAML strings whose contents cannot be edited in place.
     pub solid: Vec<Spot>,
-    /// What the values are for.
+    /// The release that the values belong to.
     pub release: Release,
 }
 
-/// The documents of a file.
+/// The YAML documents of one file.
 #[derive(Clone, Debug, Default)]
 pub struct Documents {
-    /// What each says; nothing of those that are empty.
+    /// The root of each non-empty document.
     pub roots: Vec<Node>,
-    /// The first key of the second one.
+    /// The first key of the second document.
     pub unread: Option<(String, Spot)>,
     /// Anchors that an alias refers to.
     pub anchors: Vec<Spot>,
-    /// Why the file cannot be read any further than these.
+    /// The parse error in a later document, if any.
     pub broken: Option<Unreadable>,
 }
 
 impl Data {
-    /// What it is, in words.
+    /// Returns the name of the type, for messages.
     pub fn kind(&self) -> &'static str {
         match self {
             Self::Null => "nothing",
@@ -109,7 +107,7 @@ impl Data {
 }
 
 impl Node {
-    /// The map that it is.
+    /// Returns the map, if this is one.
     pub fn map(&self) -> Option<&Map> {
         match &self.data {
             Data::Map(map) => Some(map),
@@ -117,7 +115,7 @@ impl Node {
         }
     }
 
-    /// The items of the list that it is; none of anything else.
+    /// Returns the items of a list, or an empty slice for any other value.
     pub fn items(&self) -> &[Self] {
         match &self.data {
             Data::List(items) => items,
@@ -125,7 +123,7 @@ impl Node {
         }
     }
 
-    /// The text that it is.
+    /// Returns the string, if this is one.
     pub fn text(&self) -> Option<&str> {
         match &self.data {
             Data::Text(text) => Some(text),
@@ -133,7 +131,7 @@ impl Node {
         }
     }
 
-    /// The whole number that it is.
+    /// Returns the integer, if this is one.
     pub fn count(&self) -> Option<i64> {
         match self.data {
             #[expect(clippy::cast_possible_truncation)]
@@ -144,7 +142,7 @@ impl Node {
         }
     }
 
-    /// Whether it is a map or a list without anything in it, or nothing.
+    /// Returns whether the value is null, an empty list or an empty map.
     pub fn is_empty(&self) -> bool {
         match &self.data {
             Data::Null => true,
@@ -154,12 +152,12 @@ impl Node {
         }
     }
 
-    /// The value below these keys.
+    /// Returns the nested value at the path `keys`.
     pub fn find(&self, keys: &[&str]) -> Option<&Self> {
         keys.iter().try_fold(self, |node, key| Some(&node.map()?.get(key)?.value))
     }
 
-    /// The value as JSON, as helm hands it to a template.
+    /// Converts the value to JSON, as Helm passes it to templates.
     pub fn json(&self) -> Value {
         match &self.data {
             Data::Null => Value::Null,
@@ -173,7 +171,7 @@ impl Node {
         }
     }
 
-    /// The same value, with each place told by that in the text that it was read from.
+    /// Maps every location with `place`, for example from an embedded string to its file.
     pub(super) fn placed(self, place: &impl Fn(Spot) -> Spot) -> Self {
         let data = match self.data {
             Data::List(items) => {
@@ -185,13 +183,13 @@ impl Node {
         Self { at: place(self.at), data }
     }
 
-    /// The same value, brought in elsewhere.
+    /// Copies the value with every location set to `at`, for alias expansion.
     fn moved(&self, at: Spot) -> Self {
         let data = match &self.data {
             Data::List(items) => Data::List(items.iter().map(|item| item.moved(at)).collect()),
             Data::Map(map) => Data::Map(Map {
                 entries: map.entries.iter().map(|entry| entry.moved(at)).collect(),
-                // It is told once, where it is written.
+                // Duplicate keys are reported only once, at the anchor.
                 lost: Vec::new(),
             }),
             other => other.clone(),
@@ -207,7 +205,7 @@ impl Entry {
 }
 
 impl Map {
-    /// The entry of a key.
+    /// Returns the entry for `key`.
     pub fn get(&self, key: &str) -> Option<&Entry> {
         self.entries.iter().find(|entry| entry.key == key)
     }
@@ -224,7 +222,8 @@ impl Map {
         }
     }
 
-    /// Adds what a later file says: maps merge, all else is replaced.
+    /// Merges in a later file's values. Maps are merged recursively, and everything else is
+    /// replaced.
     pub(super) fn merge(&mut self, later: Self) {
         let known: HashMap<String, usize> = self
             .entries
@@ -249,10 +248,10 @@ impl Map {
     }
 }
 
-/// Reads a file, or a text within one.
+/// Parses a file, or a YAML string embedded in one.
 ///
 /// # Errors
-/// Its first document is no YAML.
+/// Fails if the first document is not valid YAML.
 pub fn documents(source: &Source, file: usize) -> Result<Documents, Unreadable> {
     let mut reader = Reader::new(source, file);
     let broken = reader.read().err();
@@ -267,10 +266,10 @@ pub fn documents(source: &Source, file: usize) -> Result<Documents, Unreadable> 
     }
 }
 
-/// The map that values are.
+/// Returns a document's root map. An empty document gives an empty map.
 ///
 /// # Errors
-/// Helm refuses anything else.
+/// Fails if the root is not a map, as Helm does.
 pub fn map_of(source: &Source, root: Option<Node>) -> Result<Map, Unreadable> {
     match root {
         None | Some(Node { data: Data::Null, .. }) => Ok(Map::default()),
@@ -288,25 +287,25 @@ pub fn map_of(source: &Source, root: Option<Node>) -> Result<Map, Unreadable> {
 }
 
 impl Values {
-    /// Reads files as `helm -f A -f B` does.
+    /// Reads and merges files as `helm -f A -f B` does.
     ///
     /// # Errors
-    /// What helm would refuse as well.
+    /// Fails if Helm would reject the files.
     pub fn read(sources: Vec<Source>) -> Result<Self, Unreadable> {
         Ok(releases(sources, &Release::default())?.into_iter().next().unwrap_or_default())
     }
 
-    /// Reads YAML that is no values file.
+    /// Reads a YAML map without interpreting it as chart values.
     ///
     /// # Errors
-    /// It is no map.
+    /// Fails if the source is not a YAML map.
     pub fn plain(source: Source) -> Result<Self, Unreadable> {
         let read = documents(&source, 0)?;
         let root = map_of(&source, read.roots.into_iter().next())?;
         Ok(Self { sources: [source].into(), root, ..Self::default() })
     }
 
-    /// The entry at a path of keys with dots between them.
+    /// Returns the entry at a dotted path.
     pub fn get(&self, path: &str) -> Option<&Entry> {
         let mut map = &self.root;
         let mut keys = path.split('.').peekable();
@@ -321,7 +320,7 @@ impl Values {
     }
 }
 
-/// A list or a map of which the end was not read yet.
+/// A list or map that is still being parsed.
 struct Open {
     start: usize,
     anchor: usize,
@@ -330,7 +329,7 @@ struct Open {
     depth: usize,
 }
 
-/// Something that aliases may refer to.
+/// An anchored value, with its depth and size for the expansion limits.
 struct Anchored {
     node: Node,
     depth: usize,
@@ -436,7 +435,7 @@ impl<'a> Reader<'a> {
         self.add(node, 0, depth, size)
     }
 
-    /// Adds a value to the list or map that is open.
+    /// Adds a value to the innermost open list or map, or as a document root.
     fn add(
         &mut self,
         node: Node,
@@ -458,7 +457,7 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    /// The map of keys and values in turn.
+    /// Builds a map from alternating keys and values.
     fn map(&self, children: Vec<Node>) -> Result<Map, Unreadable> {
         let mut map = Map::default();
         let mut known: HashMap<String, usize> = HashMap::new();
@@ -490,7 +489,8 @@ impl<'a> Reader<'a> {
         Ok(map)
     }
 
-    /// What `<<` brings in: of a list of maps, the first one that has a key counts.
+    /// Returns the entries that a `<<` merge key adds. In a list of maps, earlier maps take
+    /// precedence.
     fn merged(&self, value: Node) -> Result<Vec<Entry>, Unreadable> {
         let at = value.at;
         let maps = match value.data {
@@ -512,13 +512,14 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Puts an entry into a map, in place of one with its key; one that is `stated` twice is lost.
+/// Inserts an entry, replacing any with the same key. If both were written explicitly (`stated`),
+/// records the old one as overridden.
 fn put(map: &mut Map, known: &mut HashMap<String, usize>, entry: Entry, stated: bool) {
     match known.get(&entry.key) {
         Some(&index) => {
             let by = entry.at;
             let before = std::mem::replace(&mut map.entries[index], entry);
-            // What was merged in is there to be replaced.
+            // A merged entry has one location for key and value. Overriding it is intentional.
             if stated && before.at != before.value.at {
                 map.lost.push((before, by));
             }
@@ -552,12 +553,12 @@ fn scalar_data(text: &str, plain: bool, tag: Option<&Tag>) -> Data {
     }
 }
 
-/// What a plain scalar of this text is.
+/// Resolves `text` as a plain scalar.
 pub(super) fn plain(text: &str) -> Data {
     scalar_data(text, true, None)
 }
 
-/// What the parser refuses.
+/// Converts a parser error, and adds a hint for common copy-and-paste mistakes.
 fn refused(source: &Source, error: &granit_parser::ScanError) -> Unreadable {
     let offset = error.marker().byte_offset().unwrap_or(source.text.len());
     let excerpt = source.excerpt(offset, offset);
@@ -580,8 +581,8 @@ fn refused(source: &Source, error: &granit_parser::ScanError) -> Unreadable {
     refused
 }
 
-/// What looks like a space and is none, in the line or the one before, whose value then goes on in
-/// this one.
+/// Finds non-ASCII whitespace in `line` or the line before it, whose value would then continue into
+/// `line`.
 fn odd_space(source: &Source, line: usize) -> Option<(usize, char)> {
     let lines = source.text.lines().enumerate().map(|(index, text)| (index + 1, text));
     let near = lines.skip(line.saturating_sub(2)).take(2);
@@ -607,7 +608,7 @@ mod tests {
         Node { at: Spot::default(), data: root }.json()
     }
 
-    /// Line and column of a key.
+    /// Returns the file index, line and column of a key.
     fn place(values: &Values, path: &str) -> (usize, usize, usize) {
         let at = values.get(path).unwrap().at;
         let excerpt = values.sources[at.file].excerpt(at.start, at.end);

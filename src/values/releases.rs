@@ -1,4 +1,4 @@
-//! The releases that files describe, each with all that they say of it.
+//! Merges the input files into one set of values per Helm release.
 
 use std::sync::Arc;
 
@@ -8,21 +8,22 @@ use super::readable;
 use super::reader::{Documents, Map, Values, documents, map_of};
 use super::source::{Source, Spot, Unreadable};
 
-/// What one file says.
+/// The contents of one input file.
 enum Layer {
-    /// Values, and the first key of a document after them.
+    /// Plain values, with the first key of a second document, if any.
     Values(Map, Option<(String, Spot)>),
-    /// Releases of GPUStack's, with their values.
+    /// Manifests that declare GPUStack releases.
     Releases(Vec<Held>),
-    /// Other objects.
+    /// Manifests that declare no GPUStack release.
     Objects(Map),
 }
 
-/// Reads files as `helm -f A -f B` does. Where some of them describe releases, each release of
-/// GPUStack's is one, with what plain files say besides; `known` is what is known of them all.
+/// Reads and merges files as `helm -f A -f B` does. If some files declare GPUStack releases,
+/// returns one result per release, each including the plain values files. `known` holds what is
+/// already known about all releases.
 ///
 /// # Errors
-/// What helm would refuse as well; a template, or something encrypted, where it matters.
+/// Fails if Helm would reject the files, or if a relevant value is templated or encrypted.
 pub fn releases(sources: Vec<Source>, known: &Release) -> Result<Vec<Values>, Unreadable> {
     let sources: Arc<[Source]> = sources.into();
     let mut anchors = Vec::new();
@@ -79,7 +80,7 @@ fn layer(source: &Source, read: Documents) -> Result<Layer, Unreadable> {
 }
 
 impl Values {
-    /// Adds what a file says of the release of this name.
+    /// Merges in the values that a file has for the release `name`.
     fn add(&mut self, layer: &Layer, name: Option<&str>) {
         match layer {
             Layer::Values(root, unread) => {
@@ -100,7 +101,8 @@ impl Values {
                     }
                 }
             }
-            // Beside a release they are its sources; alone they are told for what they are.
+            // Next to a release these are its sources. On their own, they are kept so that the
+            // linter reports them.
             Layer::Objects(root) if name.is_none() => self.root.merge(root.clone()),
             Layer::Objects(_) => {}
         }

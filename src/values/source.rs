@@ -1,22 +1,22 @@
-//! The text of a values file, and places in it.
+//! The decoded text of a values file, and locations in it.
 
 use std::borrow::Cow;
 use std::fmt;
 
 use crate::text::excerpt::Excerpt;
 
-/// A part of a file, in bytes of its text.
+/// A byte range in the decoded text of an input file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Spot {
-    /// Which of the files, in the order in which helm takes them.
+    /// The index of the file, in Helm's merge order.
     pub file: usize,
-    /// Where it starts.
+    /// The start offset.
     pub start: usize,
-    /// Where it ends.
+    /// The end offset, exclusive.
     pub end: usize,
 }
 
-/// How the text is written in the file. Helm reads UTF-16 where a byte order mark tells it.
+/// The encoding of a file. Helm reads UTF-16 if there is a byte order mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Encoding {
     Utf8,
@@ -28,25 +28,25 @@ enum Encoding {
 /// A values file.
 #[derive(Clone, Debug)]
 pub struct Source {
-    /// Name for people: its path, or "standard input".
+    /// The display name: the file's path, or "standard input".
     pub name: String,
-    /// Text, without a byte order mark.
+    /// The decoded text, without a byte order mark.
     pub text: String,
     encoding: Encoding,
-    /// Where each line starts.
+    /// The byte offset at which each line starts.
     lines: Vec<usize>,
 }
 
-/// Why values cannot be read: helm would refuse them too.
+/// An error in reading values, which Helm would reject too.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub struct Unreadable {
-    /// Name of the file.
+    /// The display name of the file.
     pub name: String,
-    /// Line and column, from 1, with the line itself.
+    /// The offending line and column.
     pub place: Option<Box<Excerpt>>,
-    /// What is wrong.
+    /// A description of the problem.
     pub what: String,
-    /// What to do.
+    /// Advice on how to fix it.
     pub hint: Option<String>,
 }
 
@@ -62,10 +62,10 @@ impl fmt::Display for Unreadable {
 }
 
 impl Source {
-    /// The file's text.
+    /// Decodes a file's bytes.
     ///
     /// # Errors
-    /// Bytes that are no text.
+    /// Fails if they are not valid UTF-8, or valid UTF-16 with a byte order mark.
     pub fn decode(name: &str, bytes: &[u8]) -> Result<Self, Unreadable> {
         let (encoding, text) = match bytes {
             [0xef, 0xbb, 0xbf, rest @ ..] => (Encoding::Utf8WithMark, utf8(name, rest)?),
@@ -78,14 +78,14 @@ impl Source {
         Ok(Self::new(name, text.into_owned(), encoding))
     }
 
-    /// Text that was never in a file.
+    /// Creates a source from an in-memory string.
     pub fn text(name: &str, text: impl Into<String>) -> Self {
         Self::new(name, text.into(), Encoding::Utf8)
     }
 
     fn new(name: &str, text: String, encoding: Encoding) -> Self {
         let bytes = text.as_bytes();
-        // A lone carriage return ends a line as well (YAML 1.2, 5.4).
+        // A lone carriage return also ends a line (YAML 1.2, 5.4).
         let ends = |(index, byte): (usize, &u8)| match byte {
             b'\n' => Some(index + 1),
             b'\r' if bytes.get(index + 1) != Some(&b'\n') => Some(index + 1),
@@ -95,12 +95,12 @@ impl Source {
         Self { name: name.to_owned(), text, encoding, lines }
     }
 
-    /// The same file with another text.
+    /// Returns a source with the same name and encoding, but different text.
     pub fn with(&self, text: String) -> Self {
         Self::new(&self.name, text, self.encoding)
     }
 
-    /// The text in bytes, as the file has them.
+    /// Encodes the text in the file's original encoding.
     pub fn encode(&self) -> Vec<u8> {
         let marked = std::iter::once(0xfeff).chain(self.text.encode_utf16());
         match self.encoding {
@@ -111,7 +111,7 @@ impl Source {
         }
     }
 
-    /// The line that a part of the text begins in, with the part marked.
+    /// Returns the line in which a range starts, with the range highlighted.
     pub fn excerpt(&self, start: usize, end: usize) -> Excerpt {
         let line = self.lines.partition_point(|begin| *begin <= start).max(1);
         let begin = self.lines[line - 1];
@@ -121,12 +121,12 @@ impl Source {
         Excerpt { line, text: text.to_owned(), marked: within(start)..within(end) }
     }
 
-    /// What a part of the text says, as it is written.
+    /// Returns the source text of a span.
     pub fn slice(&self, spot: Spot) -> &str {
         self.text.get(spot.start..spot.end).unwrap_or_default()
     }
 
-    /// An error at an offset of the text.
+    /// Builds an error at a byte offset.
     pub fn unreadable(&self, offset: usize, what: impl Into<String>) -> Unreadable {
         Unreadable {
             name: self.name.clone(),

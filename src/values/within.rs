@@ -1,24 +1,24 @@
-//! YAML that is a text within a file: its values keep their line and column of the file.
+//! Parses YAML that is embedded as a string in another file, and maps its locations to that file.
 
 use super::reader::{Documents, Entry, Node, documents};
 use super::source::{Source, Spot, Unreadable};
 
-/// Where the lines of a text stand in its file.
+/// A mapping from the lines of an embedded string to their offsets in the file.
 struct Lines {
-    /// Where each line begins: in the text, and in the file.
+    /// The start offset of each line, in the string and in the file.
     starts: Vec<(usize, usize)>,
-    /// All of the text.
+    /// The span of the whole string in the file.
     whole: Spot,
 }
 
-/// Reads the text that an entry has as YAML.
+/// Parses an entry's string value as YAML.
 ///
-/// Only a text in block style (`|`), or one on a single line, is written in the file as it is read.
-/// In any other everything stands where the text does, which comes along, and cannot be changed by
-/// itself.
+/// Only a literal block scalar (`|`) or a single-line string appears in the file verbatim. For any
+/// other style, every value gets the span of the whole string. That span is then returned as well,
+/// to mark the contents as not editable.
 ///
 /// # Errors
-/// It is no YAML.
+/// Fails if the string is not valid YAML.
 pub fn read(
     source: &Source,
     entry: &Entry,
@@ -50,7 +50,7 @@ impl Lines {
         Self { starts, whole }
     }
 
-    /// The place in the file of one in the text.
+    /// Maps a span in the string to the file.
     fn spot(&self, at: Spot) -> Spot {
         match (self.offset(at.start), self.offset(at.end)) {
             (Some(start), Some(end)) => Spot { start, end, ..self.whole },
@@ -64,7 +64,7 @@ impl Lines {
         Some(there + within - start)
     }
 
-    /// An error at its place in the file.
+    /// Maps an error's location in the string to the file.
     fn told(&self, source: &Source, error: Unreadable) -> Unreadable {
         let Some(place) = &error.place else { return error };
         let offset = self
@@ -75,8 +75,8 @@ impl Lines {
     }
 }
 
-/// The lines of a text in block style, which begins below its key: each is there as it is, behind
-/// an indentation.
+/// Returns the line offsets of a literal block scalar, whose lines follow its key unchanged except
+/// for indentation. Returns `None` for other styles.
 fn block(source: &Source, entry: &Entry, text: &str) -> Option<Vec<(usize, usize)>> {
     let mut there = entry.at.end + source.text.get(entry.at.end..)?.find('\n')? + 1;
     let mut here = 0;

@@ -1,7 +1,10 @@
-//! The values that make an install as available as its cluster allows.
+//! Generates the Helm values that make an installation as highly available as its cluster allows.
 //!
-//! Every key is stated, those that keep the chart's default too: an upgrade that reuses old values
-//! keeps what a file leaves out.
+//! `site` collects the relevant facts about the cluster, this module picks the settings for each
+//! component, and `text` renders them as commented YAML.
+//!
+//! Every key is written, even if it has the chart's default, because an upgrade that reuses old
+//! values keeps whatever the file omits.
 
 mod site;
 mod text;
@@ -15,12 +18,12 @@ use crate::gpustack::values::{
 
 pub use site::{ENOUGH, Site};
 
-/// Charts without it have the worker's replicas, and nothing else of all this.
+/// The key used to detect HA support. Charts without it can only set the worker's replicas.
 const BUDGET: &str = "worker.podDisruptionBudget";
-/// The first API server that knows `matchLabelKeys`.
+/// The first Kubernetes minor version that supports `matchLabelKeys`.
 const MATCH_LABEL_KEYS_SINCE: u32 = 27;
 
-/// A setting, and why it is so.
+/// A setting with an optional explanatory comment.
 #[derive(Clone, Debug, PartialEq)]
 struct Line {
     setting: Setting,
@@ -40,12 +43,12 @@ impl From<Setting> for Line {
     }
 }
 
-/// The values file for a cluster.
+/// Generates the values file for a cluster.
 pub fn generate(site: &Site) -> String {
     text::write(&head(site), site.home, &lines(site))
 }
 
-/// What is to be known before it is used.
+/// Returns the header comments of the generated file.
 fn head(site: &Site) -> Vec<String> {
     let nodes = match site.nodes {
         1 => "one node".to_owned(),
@@ -94,7 +97,7 @@ fn worker(site: &Site) -> Vec<Line> {
     let id = ComponentId::Worker;
     let mut lines = vec![replicas_setting(id, replicas(site)).into()];
     lines.extend(budget(site, id));
-    // The chart adds the worker's own selector.
+    // The chart adds the worker's label selector itself.
     lines.extend(spread(
         site,
         id,
@@ -141,7 +144,8 @@ fn nfd(site: &Site) -> Vec<Line> {
     lines
 }
 
-/// On the host's network: two never share a node, and a rollout needs a free one.
+/// Returns the NFS controller's settings. It uses the host network, so two replicas cannot share a
+/// node and a rolling update needs a free one.
 fn nfs(site: &Site) -> Vec<Line> {
     let id = ComponentId::NfsController;
     let (name, given) = name(site, "csi-driver-nfs.controller.name", "csi-nfs-controller");
@@ -203,7 +207,7 @@ fn s3(site: &Site) -> Vec<Line> {
     lines
 }
 
-/// A budget that lets one replica go at a time; off where there is only one.
+/// Returns a PDB that allows one eviction at a time. It is disabled for a single replica.
 fn budget(site: &Site, id: ComponentId) -> Option<Line> {
     let (key, switch) = id.info().budget?;
     let replicas = replicas(site);
@@ -220,7 +224,8 @@ fn budget(site: &Site, id: ComponentId) -> Option<Line> {
     })
 }
 
-/// Hard by node and soft by zone: a lost zone must not hold pods back.
+/// Returns a hard spread constraint across nodes and a soft one across zones, so that losing a zone
+/// does not block scheduling.
 fn spread(site: &Site, id: ComponentId, selector: Option<Value>, why: &str) -> Option<Line> {
     let key = id.info().spread_key?;
     if site.nodes < 2 {
@@ -230,7 +235,8 @@ fn spread(site: &Site, id: ComponentId, selector: Option<Value>, why: &str) -> O
     if site.zones > 1 {
         constraints.push(constraint("topology.kubernetes.io/zone", "ScheduleAnyway", selector));
     }
-    // A rolling update ends spread out, too. For NFS old and new would meet on one port.
+    // `matchLabelKeys` keeps the pods spread after a rolling update. NFS cannot use it, because an
+    // old and a new pod could then share a node and collide on a port.
     if id == ComponentId::Kueue && site.minor.is_none_or(|minor| minor >= MATCH_LABEL_KEYS_SINCE) {
         for constraint in &mut constraints {
             if let Value::Map(fields) = constraint {
@@ -256,7 +262,7 @@ fn tolerations(site: &Site, id: ComponentId) -> Option<Line> {
     ))
 }
 
-/// The name by which a component's pods are labelled, and the setting that the install has for it.
+/// Returns the name in a component's pod labels, and the installation's override of it, if any.
 fn name(site: &Site, key: &str, usual: &str) -> (String, Option<Setting>) {
     let given = site.names.iter().find(|setting| setting.path == key).cloned();
     let name = match &given {

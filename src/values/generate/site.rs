@@ -1,5 +1,5 @@
-//! What of a cluster decides over the values: how many nodes take replicas, and what its install is
-//! called.
+//! The cluster facts that generated values depend on, such as the number of eligible nodes and the
+//! installation's name overrides.
 
 use std::collections::BTreeSet;
 
@@ -12,32 +12,32 @@ use crate::gpustack::setting::{Home, Setting};
 use crate::gpustack::values::tolerations_value;
 use crate::kubernetes::scheduling::{self, Decision, NodeChoice};
 
-/// More nodes than this change nothing.
+/// The node count above which the generated values no longer change.
 pub const ENOUGH: usize = 3;
 
-/// Where the chart is installed, or will be.
+/// The cluster in which the chart is, or will be, installed.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Site {
-    /// How many nodes take replicas.
+    /// The number of nodes that can run replicas.
     pub nodes: usize,
-    /// How many zones these are in.
+    /// The number of zones that those nodes are in.
     pub zones: usize,
-    /// Those of them that are cordoned, and come back.
+    /// The eligible nodes that are cordoned. They count, because they are expected to return.
     pub cordoned: Vec<String>,
-    /// A taint that some of them have, and that the chart tolerates only if told so.
+    /// A taint on some eligible nodes that needs an explicit toleration.
     pub dedicated: Option<Taint>,
-    /// Minor version of the API server.
+    /// The API server's minor version.
     pub minor: Option<u32>,
-    /// Where the values are set, and for which version of the chart.
+    /// The key prefix of the operator's values, and the chart version.
     pub home: Home,
-    /// Whether the installed chart was seen to spread the NFS controller.
+    /// Whether the installed NFS controller has topology spread constraints.
     pub spreads_nfs: bool,
-    /// Names that the install gave to components.
+    /// The installation's overrides of component names.
     pub names: Vec<Setting>,
 }
 
-/// Where a component's name shows in its pods' labels, with the key that changes it and the chart's
-/// own name.
+/// For each component with a configurable name: the pod label that holds the name, the values key
+/// that overrides it, and the default.
 const NAMES: [(ComponentId, &str, &str, &str); 3] = [
     (ComponentId::Kueue, NAME, "kueue.nameOverride", "kueue"),
     (ComponentId::NfsController, "app", "csi-driver-nfs.controller.name", "csi-nfs-controller"),
@@ -45,15 +45,15 @@ const NAMES: [(ComponentId, &str, &str, &str); 3] = [
 ];
 
 impl Site {
-    /// So many nodes, of which nothing else is known.
+    /// Describes a cluster of which only the node count is known.
     pub fn of_size(nodes: usize) -> Self {
         Self { nodes, ..Self::default() }
     }
 
-    /// A cluster, with the install that it has.
+    /// Describes a cluster from its snapshot and its installation, if any.
     ///
     /// # Errors
-    /// The nodes were not read.
+    /// Fails if the nodes were not read.
     pub fn of(snapshot: &Snapshot, install: Option<&Install<'_>>) -> Result<Self, NotRead> {
         let ready: Vec<&Node> =
             snapshot.nodes.all()?.iter().filter(|node| node.ready() && linux(node)).collect();
@@ -77,14 +77,14 @@ impl Site {
         })
     }
 
-    /// Whether the installed chart reads a key; one to come does.
+    /// Returns whether the installed chart supports a key. A future installation is assumed to.
     pub fn reads(&self, path: &str) -> bool {
         self.home.since(path).is_none()
     }
 }
 
-/// The nodes that take replicas, with the taint that has to be tolerated for it where too few do
-/// without.
+/// Returns the nodes that can run replicas. If there are too few, also picks one taint to tolerate
+/// in order to get more.
 fn hosts<'a>(snapshot: &Snapshot, ready: &[&'a Node]) -> (Option<Taint>, Vec<&'a Node>) {
     let plain = tolerating(snapshot, ready, None);
     if plain.len() >= ENOUGH {
@@ -99,7 +99,7 @@ fn hosts<'a>(snapshot: &Snapshot, ready: &[&'a Node]) -> (Option<Taint>, Vec<&'a
         let nodes = tolerating(snapshot, ready, Some(taint));
         (nodes.len() > plain.len()).then_some((taint, nodes))
     });
-    // Nodes with accelerators are there for something else.
+    // Prefer taints that do not guard accelerator nodes, which are meant for other workloads.
     let spared = |taint: &Taint| {
         !ready.iter().any(|node| accelerated(node) && node.spec.taints.contains(taint))
     };
@@ -125,7 +125,7 @@ fn linux(node: &Node) -> bool {
     node.metadata.labels.text("kubernetes.io/os").is_none_or(|system| system == "linux")
 }
 
-/// Whether a node offers more than every node does; those resources have a vendor's name.
+/// Returns whether the node has an extended resource, recognized by its vendor prefix.
 fn accelerated(node: &Node) -> bool {
     node.status.allocatable.keys().any(|resource| resource.contains('/'))
 }

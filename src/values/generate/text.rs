@@ -1,14 +1,14 @@
-//! Settings as a values file with comments.
+//! Renders settings as a commented values file.
 
 use crate::gpustack::setting::{Home, Value, flow, quoted};
 use crate::text::harmless;
 
 use super::Line;
 
-/// Longest line of a comment.
+/// Maximum width of a comment line.
 const COLUMNS: usize = 100;
 
-/// Writes settings below their keys. Those below one key stand together.
+/// Renders settings as nested YAML. Settings with a common parent key must be adjacent in `lines`.
 pub fn write(head: &[String], home: Home, lines: &[Line]) -> String {
     let mut text: String = head.iter().map(|said| comment(said, "")).collect();
     let mut open: Vec<String> = Vec::new();
@@ -29,7 +29,7 @@ pub fn write(head: &[String], home: Home, lines: &[Line]) -> String {
     text
 }
 
-/// A value behind its key: on the same line, or below it.
+/// Renders the part after a key's colon, either inline or as an indented block.
 fn block(value: &Value, indent: &str) -> String {
     let below = format!("{indent}  ");
     match value {

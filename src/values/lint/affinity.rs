@@ -1,4 +1,4 @@
-//! Affinities that a template drops, or that take a default's place.
+//! Lints affinities that a chart template drops, or that replace a default.
 
 use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
@@ -8,7 +8,7 @@ use crate::values::reader::{Data, Node};
 use super::spread::{Apart, apart, misses, own_selector};
 use super::{Chart, Fault, join};
 
-/// Finds them.
+/// Appends the affinity faults to `found`.
 pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
     if chart.runs(ComponentId::Worker) {
         found.extend(worker(chart));
@@ -23,7 +23,7 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
     }
 }
 
-/// An anti-affinity that keeps a component's pods from others than their own kind.
+/// Reports an anti-affinity that does not select the component's own pods.
 fn strangers(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let path = id.info().affinity_key?;
     let entry = chart.get(path).filter(|entry| prints(id, &entry.value))?;
@@ -33,7 +33,7 @@ fn strangers(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let preferred = listed("preferredDuringSchedulingIgnoredDuringExecution").iter();
     let terms =
         required.chain(preferred.filter_map(|weighted| weighted.find(&["podAffinityTerm"])));
-    // One that means them is enough: others may be against other pods.
+    // One matching term is enough, because the others may target other pods on purpose.
     let missed: Option<Vec<_>> = terms.map(|term| misses(chart, id, term)).collect();
     let (at, what) = missed?.into_iter().next()?;
     let title = id.info().title;
@@ -47,13 +47,14 @@ fn strangers(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     Some(fault.fix(format!("write `labelSelector: {}`", own_selector(chart, id))))
 }
 
-/// Whether the component's template prints an affinity: the CSI drivers' look for a word in it.
+/// Returns whether the component's template renders the affinity. The CSI driver templates only do
+/// so if it contains `nodeSelectorTerms`.
 pub(super) fn prints(id: ComponentId, affinity: &Node) -> bool {
     let driver = matches!(id, ComponentId::NfsController | ComponentId::S3Controller);
     !affinity.is_empty() && (!driver || says(affinity, "nodeSelectorTerms"))
 }
 
-/// Whether a key is anywhere in a value.
+/// Returns whether `key` occurs at any depth in the value.
 fn says(node: &Node, key: &str) -> bool {
     match &node.data {
         Data::Map(map) => {
@@ -64,7 +65,7 @@ fn says(node: &Node, key: &str) -> bool {
     }
 }
 
-/// The worker's own anti-affinity goes with any that is given.
+/// Reports a custom worker affinity that removes the default anti-affinity.
 fn worker(chart: &Chart<'_>) -> Option<Fault> {
     let id = ComponentId::Worker;
     let entry = chart.get("worker.affinity").filter(|entry| !entry.value.is_empty())?;
@@ -85,6 +86,7 @@ fn worker(chart: &Chart<'_>) -> Option<Fault> {
     Some(fault.fix("add a podAntiAffinity, or spread them with worker.topologySpreadConstraints"))
 }
 
+/// Reports a CSI controller affinity that is dropped, overrides `runOnControlPlane`, or is missing.
 fn driver(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let info = id.info();
     let path = info.affinity_key?;

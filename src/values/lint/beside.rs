@@ -1,4 +1,5 @@
-//! The operator's keys beside the place where GPUStack's own chart has them.
+//! Lints operator keys that are set at the top level of the GPUStack chart instead of under its
+//! `gpustack-operator` key.
 
 use crate::document::codes::Code;
 use crate::gpustack::setting::CARRIED_BELOW;
@@ -6,14 +7,14 @@ use crate::values::chart::Of;
 
 use super::{Chart, Fault};
 
-/// Charts that the operator's carries, and GPUStack's does not.
+/// Subcharts of the operator chart that the GPUStack chart does not include directly.
 const CHARTS: [&str; 4] = ["kueue", "node-feature-discovery", "csi-driver-nfs", "csi-driver-s3"];
 
-/// What the operator's worker has, and GPUStack's DaemonSets of that name have not.
+/// Keys of the operator's worker that the GPUStack chart's worker DaemonSets do not have.
 const WORKER: [&str; 4] =
     ["replicas", "podDisruptionBudget", "strategyType", "topologySpreadConstraints"];
 
-/// Finds them; what another chart has beside the operator's is not known.
+/// Returns the misplaced keys. Other parent charts are skipped, because their keys are unknown.
 pub fn faults(chart: &Chart<'_>) -> Vec<Fault> {
     let release = &chart.values.release;
     if release.of != Of::Gpustack {

@@ -1,4 +1,4 @@
-//! Budgets that never allow an eviction, or that the API server refuses.
+//! Lints PDBs that are missing, never allow an eviction, or are rejected by the API server.
 
 use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
@@ -8,12 +8,12 @@ use crate::values::reader::{Data, Node};
 
 use super::{Chart, Edit, Fault};
 
-/// Finds them.
+/// Appends the PDB faults to `found`.
 pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
     found.extend(chart.components().filter_map(|id| fault(chart, id).or_else(|| none(chart, id))));
 }
 
-/// Replicas without a budget, which a drain may take all at once.
+/// Reports multiple replicas without a PDB, which a drain may evict all at once.
 fn none(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let keys = keys(id).filter(|_| id != ComponentId::NfdGc)?;
     let info = id.info();
@@ -25,7 +25,7 @@ fn none(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     if chart.values.release.home.since(budget).is_some() {
         return None;
     }
-    // A budget that is written wrongly is told there.
+    // A malformed PDB is already reported by the shape check.
     let known = [keys.switch, keys.min].map(|key| key.rsplit('.').next().unwrap_or(key));
     if let Some(entry) = chart.get(budget)
         && entry
@@ -41,11 +41,11 @@ fn none(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let fault = fault.renders("no PDB").so("a drain may take every replica together");
     let right = budget_setting(id, u32::try_from(replicas - 1).ok()?);
     let fault = fault.fix("allow one eviction at a time").set(right);
-    // As `verify` has it.
+    // Use the same severities as `verify`.
     Some(if matches!(id, ComponentId::Worker | ComponentId::Kueue) { fault } else { fault.info() })
 }
 
-/// Paths of a budget's keys.
+/// The values paths of a component's PDB settings.
 struct Keys {
     switch: &'static str,
     min: &'static str,
@@ -79,6 +79,7 @@ fn keys(id: ComponentId) -> Option<Keys> {
     }
 }
 
+/// Reports an enabled PDB that is invalid or never allows an eviction.
 fn fault(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let keys = keys(id)?;
     let info = id.info();
@@ -86,7 +87,7 @@ fn fault(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     if !chart.switch(keys.switch, false) {
         return None;
     }
-    // NFD prints the whole map, the others `minAvailable` alone.
+    // NFD's template renders the whole map, while the others render only `minAvailable`.
     let nfd = matches!(id, ComponentId::NfdMaster | ComponentId::NfdGc);
     let min = chart.get(keys.min);
     let max = chart.get(keys.max).filter(|entry| nfd && entry.value.data != Data::Null);
@@ -160,7 +161,7 @@ fn fault(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     })
 }
 
-/// How many of the replicas a value of a budget means; percentages round up
+/// Resolves an integer or a percentage to a number of replicas. Percentages round up
 /// (`k8s.io/apimachinery/pkg/util/intstr`).
 fn amount(value: &Node, replicas: i64) -> Option<i64> {
     let text = match value.count() {
@@ -177,7 +178,7 @@ fn amount(value: &Node, replicas: i64) -> Option<i64> {
     }
 }
 
-/// A number in quotes, which NFD's template prints with them.
+/// Reports a quoted number, which NFD's template renders as a string.
 fn quoted(entry: &crate::values::reader::Entry, path: &str) -> Fault {
     let text = entry.value.text().unwrap_or_default();
     let fault = Fault::at(

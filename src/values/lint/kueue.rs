@@ -1,5 +1,5 @@
-//! Kueue's own configuration, which is a text within the values; and the elections that settings
-//! switch off.
+//! Lints Kueue's configuration, which is a YAML string inside the values, and settings that disable
+//! leader election.
 
 use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
@@ -10,10 +10,10 @@ use super::{Chart, Fault, and};
 
 const PATH: &str = "kueue.managerConfig.controllerManagerConfigYaml";
 
-/// Integrations without which Kueue leaves pods alone.
+/// The integrations that Kueue needs in order to manage pods.
 const FRAMEWORKS: [&str; 3] = ["pod", "deployment", "statefulset"];
 
-/// Finds what is wrong.
+/// Appends the Kueue and leader election faults to `found`.
 pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
     if let Some(entry) = chart.get(PATH).filter(|_| chart.runs(ComponentId::Kueue))
         && let Some(text) = entry.value.text()
@@ -87,12 +87,12 @@ fn configuration(chart: &Chart<'_>, entry: &Entry, text: &str, found: &mut Vec<F
     }
 }
 
-/// Where something of a text in block style stands in the file; else where the text does.
+/// Maps a span in an embedded block scalar to the file. Falls back to the span of its key.
 fn within(chart: &Chart<'_>, entry: &Entry, inner: &Source, at: Spot) -> Spot {
     let source = &chart.values.sources[entry.at.file];
     let excerpt = inner.excerpt(at.start, at.end);
     let key = source.excerpt(entry.at.start, entry.at.start).line;
-    // The text begins below its key; the line is the first from there that says the same.
+    // The scalar starts below its key, so take the first matching line from there on.
     let mut start = 0;
     for (index, line) in source.text.split_inclusive('\n').enumerate() {
         let text = line.trim();
@@ -115,7 +115,7 @@ fn worker(chart: &Chart<'_>) -> Option<Fault> {
     not_elected(chart, ComponentId::Worker, item.at, "worker.extraArgs")
 }
 
-/// One replica alone has nobody to elect against.
+/// Reports disabled leader election, unless there is only one replica.
 fn not_elected(chart: &Chart<'_>, id: ComponentId, at: Spot, path: &str) -> Option<Fault> {
     if chart.replicas(id) < 2 {
         return None;

@@ -1,9 +1,9 @@
-//! What is wrong with values: keys that nothing reads, and settings that render something else than
-//! they seem to.
+//! Lints Helm values for keys that the chart ignores, and for settings that do not render what they
+//! appear to.
 //!
-//! A rule is a function from the [`Chart`] as the values set it to faults. One cause is one fault,
-//! and stands on the key that makes it wrong; where that takes two keys of different files, on the
-//! later file's.
+//! `shape` runs first and checks key names and types. Each other rule is a function from the
+//! configured [`Chart`] to a list of [`Fault`]s. One cause produces one fault, located at the
+//! offending key. If it takes keys from two files, the fault points to the later file.
 
 mod affinity;
 mod beside;
@@ -28,50 +28,49 @@ use super::keys;
 use super::reader::{Data, Entry, Node, Values};
 use super::source::Spot;
 
-/// Something wrong.
+/// A problem that the linter found in the values.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Fault {
     pub code: Code,
-    /// How bad.
     pub severity: Severity,
-    /// Where.
+    /// The location in the input files.
     pub at: Spot,
-    /// Path of the key, with dots.
+    /// The dotted path of the key.
     pub path: String,
-    /// What is wrong, in one sentence.
+    /// A one-sentence description of the problem.
     pub message: String,
     pub renders: String,
-    /// What that does.
+    /// The effect on the cluster.
     pub consequence: String,
-    /// What to do.
+    /// Advice on how to fix the problem.
     pub advice: String,
-    /// The right setting.
+    /// The correct setting.
     pub setting: Option<String>,
-    /// What mends it in the file, where there is one right way.
+    /// Edits that fix the file, if the fix is unambiguous.
     pub edits: Vec<Edit>,
 }
 
-/// A change of the text.
+/// A text replacement in an input file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Edit {
-    /// What is replaced.
+    /// The span to replace.
     pub at: Spot,
-    /// By what.
+    /// The replacement text.
     pub text: String,
 }
 
-/// The nodes that replicas may go to.
+/// What is known about the nodes that replicas can run on.
 #[derive(Clone, Copy, Debug)]
 pub enum Nodes<'a> {
-    /// Nobody said.
+    /// No node information was given.
     Unknown,
-    /// So many.
+    /// Only the number of nodes is known.
     Count(usize),
-    /// Those of a cluster.
+    /// The nodes of a cluster snapshot.
     Of(&'a Snapshot),
 }
 
-/// The chart as the values set it.
+/// The operator chart as configured by the values, with its defaults for unset keys.
 #[derive(Clone, Copy, Debug)]
 pub struct Chart<'a> {
     pub values: &'a Values,
@@ -90,12 +89,12 @@ const RULES: &[Rule] = &[
     switches::faults,
 ];
 
-/// Everything that is wrong with releases, in the order of the files.
+/// Lints all releases, and returns the faults in file order.
 pub fn lint_all(releases: &[Values], nodes: Nodes<'_>) -> Vec<Fault> {
     let mut found: Vec<Fault> = Vec::new();
     for values in releases {
         for fault in lint(&Chart { values, nodes }) {
-            // What one file says of several releases is told once.
+            // Report a fault once, even if its file applies to several releases.
             if !found.iter().any(|known| (known.code, known.at) == (fault.code, fault.at)) {
                 found.push(fault);
             }
@@ -105,10 +104,10 @@ pub fn lint_all(releases: &[Values], nodes: Nodes<'_>) -> Vec<Fault> {
     found
 }
 
-/// Everything that is wrong with a release, in the order of the files.
+/// Lints one release, and returns the faults in file order.
 pub fn lint(chart: &Chart<'_>) -> Vec<Fault> {
     let mut found = Vec::new();
-    // What is no values file at all has no settings to judge.
+    // Skip the other rules if the input is not a values file at all.
     if shape::faults(chart, &mut found) {
         RULES.iter().for_each(|rule| rule(chart, &mut found));
     }
@@ -122,7 +121,7 @@ pub fn lint(chart: &Chart<'_>) -> Vec<Fault> {
     found
 }
 
-/// Keys in a text as the installed chart has them.
+/// Adds the subchart prefix to each values key that `text` mentions.
 fn settled(text: &str, home: Home) -> String {
     let word = |word: &str| {
         let path = word.trim_matches(|letter: char| !letter.is_ascii_alphanumeric());
@@ -136,7 +135,7 @@ fn settled(text: &str, home: Home) -> String {
 }
 
 impl Fault {
-    /// Puts the fault where the operator's values are.
+    /// Adds the subchart prefix to the keys in the fault, if the operator is a subchart.
     fn settle(&mut self, home: Home) {
         if home.below.is_empty() {
             return;
@@ -148,7 +147,7 @@ impl Fault {
         self.setting = self.setting.take().map(|setting| home.key(&setting));
     }
 
-    /// A fault at a key, as bad as its code usually is.
+    /// Creates a fault at a key, with the default severity for its code.
     fn at(code: Code, at: Spot, path: impl Into<String>, message: impl Into<String>) -> Self {
         let severity = match code {
             Code::ValuesBudgetBlocks
@@ -204,22 +203,22 @@ impl Fault {
 }
 
 impl<'a> Chart<'a> {
-    /// The entry at a path, if the chart reads it.
+    /// Returns the entry at `path`, if it is set and this chart version reads it.
     fn get(&self, path: &str) -> Option<&'a Entry> {
         self.values.get(path).filter(|_| self.values.release.home.since(path).is_none())
     }
 
-    /// Whether a switch is on; as the chart has it where the values say nothing.
+    /// Returns a boolean value, or `default` if it is not set.
     fn switch(&self, path: &str, default: bool) -> bool {
         match self.get(path).map(|entry| &entry.value.data) {
             Some(Data::Flag(flag)) => *flag,
-            // Told as a wrong type, and meant so.
+            // A quoted boolean is reported as a type error, so use the intended value here.
             Some(Data::Text(text)) => text == "true",
             _ => default,
         }
     }
 
-    /// Whether the component is installed.
+    /// Returns whether the component is enabled.
     fn runs(&self, id: ComponentId) -> bool {
         match id {
             ComponentId::Worker => self.switch("worker.enabled", true),
@@ -240,12 +239,12 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// The components that are installed.
+    /// Returns the enabled components.
     fn components(&self) -> impl Iterator<Item = ComponentId> {
         ComponentId::ALL.iter().copied().filter(|id| self.runs(*id))
     }
 
-    /// How many replicas are wanted.
+    /// Returns the component's configured replica count.
     fn replicas(&self, id: ComponentId) -> i64 {
         let value = self.get(id.info().replicas_key).map(|entry| &entry.value);
         value
@@ -253,7 +252,7 @@ impl<'a> Chart<'a> {
             .unwrap_or(1)
     }
 
-    /// How many nodes take replicas of the component, where that is known.
+    /// Returns the number of nodes that can run the component, if known.
     fn nodes(&self, id: ComponentId) -> Option<i64> {
         let count = match self.nodes {
             Nodes::Unknown => return None,
@@ -275,7 +274,7 @@ impl<'a> Chart<'a> {
         i64::try_from(count).ok()
     }
 
-    /// The labels that a node must have for the component's hard spread constraints.
+    /// Returns the node labels that the component's hard spread constraints require.
     fn domains(&self, id: ComponentId) -> Vec<&'a str> {
         let stated = id.info().spread_key.and_then(|path| self.get(path));
         let constraints = stated.map(|entry| entry.value.items()).unwrap_or_default().iter();
@@ -283,11 +282,11 @@ impl<'a> Chart<'a> {
         let hard =
             constraints.filter(|item| text(item, "whenUnsatisfiable") == Some("DoNotSchedule"));
         let keys = hard.filter_map(|item| text(item, "topologyKey"));
-        // This one every kubelet sets.
+        // Every kubelet sets the hostname label.
         keys.filter(|key| *key != HOST_NAME).collect()
     }
 
-    /// What the component's pods say of their nodes.
+    /// Builds a pod spec with the component's node selector, tolerations and node affinity.
     fn pod(&self, id: ComponentId) -> Option<PodSpec> {
         let written =
             |path: &str| self.get(path).map(|entry| &entry.value).filter(|value| !value.is_empty());
@@ -313,20 +312,20 @@ impl<'a> Chart<'a> {
         .ok()
     }
 
-    /// Of entries that together make something wrong, the one to change: of the latest file, and of
-    /// equals the first.
+    /// Picks the entry to report among several that cause a fault together: the one in the latest
+    /// file, with ties going to the first in `paths`.
     fn latest(&self, paths: &[&'a str]) -> Option<(&'a str, &'a Entry)> {
         let stated = paths.iter().filter_map(|path| Some((*path, self.get(path)?)));
         stated.rev().max_by_key(|(_, entry)| entry.at.file)
     }
 }
 
-/// The keys of a path, joined.
+/// Appends a key to a dotted path.
 fn join(path: &str, key: &str) -> String {
     if path.is_empty() { key.to_owned() } else { format!("{path}.{key}") }
 }
 
-/// Several names in a sentence.
+/// Formats names as "a, b and c".
 fn and(names: &[&str]) -> String {
     match names {
         [] => String::new(),

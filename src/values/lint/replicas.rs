@@ -1,4 +1,4 @@
-//! Numbers of replicas that do not go with the nodes, the ports or the rollout.
+//! Lints replica counts that conflict with the available nodes, host ports or the rollout strategy.
 
 use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
@@ -11,7 +11,7 @@ use super::{Chart, Fault, Nodes};
 
 const NFS: ComponentId = ComponentId::NfsController;
 
-/// Finds them.
+/// Appends the replica faults to `found`.
 pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
     for id in chart.components() {
         found.extend(
@@ -35,7 +35,7 @@ fn negative(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     Some(fault.fix("write 1 or more"))
 }
 
-/// A component that no node takes.
+/// Reports a component that no node can run.
 fn nowhere(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let info = id.info();
     if chart.nodes(id)? > 0 || chart.replicas(id) < 1 {
@@ -67,7 +67,7 @@ fn nowhere(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     Some(fault.fix("ask for what a node has, or label the nodes that it is meant for"))
 }
 
-/// More replicas than nodes that may each have one, or than the component can work with.
+/// Reports more replicas than there are nodes to spread them over, or than the component supports.
 fn too_many(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let info = id.info();
     let wanted = chart.replicas(id);
@@ -108,7 +108,8 @@ fn too_many(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     Some(fault.set(Some(replicas_setting(id, right))))
 }
 
-/// A worker outside the cluster is called by one address, whatever the replicas.
+/// Reports extra worker replicas if the cluster calls the worker at one external address, so that
+/// they would get no requests.
 fn called_by_address(chart: &Chart<'_>) -> Option<Fault> {
     let key = ComponentId::Worker.info().replicas_key;
     let Nodes::Of(snapshot) = chart.nodes else { return None };
@@ -122,7 +123,7 @@ fn called_by_address(chart: &Chart<'_>) -> Option<Fault> {
     Some(fault.fix("run one").set(Some(replicas_setting(ComponentId::Worker, 1))))
 }
 
-/// A rollout that stops every replica first.
+/// Reports a `Recreate` strategy, which stops all replicas during an upgrade.
 fn recreate(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let info = id.info();
     let key = info.strategy_key?;
@@ -147,7 +148,7 @@ fn recreate(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
             .info()
             .so("its API pauses during every upgrade; the chart means it so")
             .fix("leave it: two versions of its API would undo each other's registration"),
-        // There a rolling update would not end.
+        // Without a spare node, a rolling update would never finish.
         NFS if chart.nodes(id).is_some_and(|nodes| nodes <= wanted) => fault
             .info()
             .so("no volume is provisioned during an upgrade")
@@ -159,7 +160,7 @@ fn recreate(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     })
 }
 
-/// Two pods on one node that bind the same port of it.
+/// Reports NFS controller replicas that may share a node and collide on a host port.
 fn shared_port(chart: &Chart<'_>) -> Option<Fault> {
     let info = NFS.info();
     if chart.replicas(NFS) < 2 || apart(chart, NFS) != Apart::No {
@@ -181,7 +182,7 @@ fn shared_port(chart: &Chart<'_>) -> Option<Fault> {
     Some(fault.fix("keep them on different nodes, or run one").set(right))
 }
 
-/// A rollout that starts a new pod while every node has an old one.
+/// Reports an NFS controller rolling update whose surge pod has no free node.
 fn surge(chart: &Chart<'_>) -> Option<Fault> {
     let info = NFS.info();
     let key = info.strategy_key?;
@@ -204,7 +205,7 @@ fn surge(chart: &Chart<'_>) -> Option<Fault> {
     Some(fault.fix("stop the old ones first").set(Some(Setting::new(key, "Recreate"))))
 }
 
-/// The controller and the node plugin of the NFS driver with one port.
+/// Reports an NFS controller and node plugin that use the same health port.
 fn health_ports(chart: &Chart<'_>) -> Option<Fault> {
     let (controller, node) = (
         "csi-driver-nfs.controller.livenessProbe.healthPort",

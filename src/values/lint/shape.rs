@@ -1,4 +1,4 @@
-//! Keys that nothing reads, and values of a wrong type.
+//! Lints unknown or ignored keys, and values of the wrong type.
 
 use crate::cluster::connect::closest;
 use crate::document::codes::Code;
@@ -11,10 +11,10 @@ use crate::values::source::Spot;
 use super::switches::{removes, within_off};
 use super::{Chart, Edit, Fault, join};
 
-/// What `helm get values` prints above the values.
+/// The header lines that `helm get values` prints above the values.
 const HEADERS: [&str; 2] = ["USER-SUPPLIED VALUES", "COMPUTED VALUES"];
 
-/// Keys that only a copy of all of the chart's own values has together.
+/// Keys that only occur together in a full copy of the chart's default values.
 const DUMP: [&str; 6] = [
     "cleanupOnUninstall",
     "commonAnnotations",
@@ -24,7 +24,7 @@ const DUMP: [&str; 6] = [
     "node-feature-discovery.image.tag",
 ];
 
-/// Fields of what the API server gets as it is written; what else is there it drops.
+/// The valid fields of structures that are passed to the API server unchanged. It drops all others.
 const FIELDS: &[(&str, &[&str])] = &[
     (
         "topologySpreadConstraints",
@@ -44,7 +44,7 @@ const FIELDS: &[(&str, &[&str])] = &[
     ("affinity", &["nodeAffinity", "podAffinity", "podAntiAffinity"]),
 ];
 
-/// Finds them. Tells whether the files hold values at all.
+/// Appends the key and type faults to `found`. Returns whether the input is a values file at all.
 pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) -> bool {
     let root = &chart.values.root;
     if let (Some(first), Some(kind)) = (root.get("apiVersion"), root.get("kind")) {
@@ -69,9 +69,9 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) -> bool {
     true
 }
 
-/// A Kubernetes object in place of values.
+/// Reports a Kubernetes manifest that was passed in place of a values file.
 fn manifest(first: &Entry, kind: &Entry) -> Fault {
-    // Releases of GPUStack's charts were found before.
+    // Manifests that declare a GPUStack release were already unpacked, so this one has none.
     let kind = kind.value.text().unwrap_or("Kubernetes object");
     let fault = Fault::at(
         Code::ValuesUnknownKey,
@@ -92,7 +92,7 @@ struct Shape<'a> {
 impl Shape<'_> {
     fn map(&mut self, path: &str, map: &Map) {
         self.lost(path, map);
-        // Beside the operator's other charts read it, too.
+        // A parent chart's `global` is shared with other subcharts, so it cannot be checked.
         let shared = path.is_empty() && self.chart.values.release.beside.get("global").is_some();
         for entry in map.entries.iter().filter(|entry| !shared || entry.key != "global") {
             let below = join(path, &entry.key);
@@ -103,7 +103,7 @@ impl Shape<'_> {
         }
     }
 
-    /// Keys that are given again further down.
+    /// Reports keys that are overridden by a later duplicate in the same map.
     fn lost(&mut self, path: &str, map: &Map) {
         for (entry, by) in &map.lost {
             let line = self.chart.values.sources[by.file].excerpt(by.start, by.end).line;
@@ -131,10 +131,10 @@ impl Shape<'_> {
             (Takes::Meant(meant), _) => self.meant(path, meant, entry, map),
             (Takes::Nothing(instead), _) => self.nothing(path, instead, entry),
             (Takes::Keys(_), Data::Map(map)) => self.map(path, map),
-            // What is switched off is not rendered.
+            // A disabled component is not rendered, so its null maps do no harm.
             (Takes::Keys(_), Data::Null) if within_off(self.chart, path) => {}
             (Takes::Keys(_), Data::Null) => self.found.push(emptied(self.chart, path, entry)),
-            // It takes the default away.
+            // Null removes the default, which is valid for any type.
             (Takes::Any, _) | (_, Data::Null) => {}
             (Takes::Flag, Data::Flag(_)) | (Takes::Count, Data::Number(_)) => {}
             (Takes::Share, Data::Number(_) | Data::Text(_)) => {}
@@ -149,7 +149,7 @@ impl Shape<'_> {
         }
     }
 
-    /// Another spelling of a key, or a key in a wrong place.
+    /// Reports a key that is a known misspelling or is in the wrong place.
     fn meant(&mut self, path: &str, meant: &str, entry: &Entry, map: &Map) {
         let (place, right) = meant.rsplit_once('.').unwrap_or(("", meant));
         let here = path.rsplit_once('.').map_or("", |(place, _)| place);
@@ -194,7 +194,7 @@ impl Shape<'_> {
         });
     }
 
-    /// Whether a path is the budget of a component with a single replica.
+    /// Returns whether `path` is the PDB of a component with a single replica.
     fn over_one(&self, path: &str) -> bool {
         let mut ids = ComponentId::ALL.iter();
         let id = ids.find(|id| id.info().budget.is_some_and(|(budget, _)| budget == path));
@@ -214,15 +214,16 @@ impl Shape<'_> {
         self.found.push(fault.fix(fix));
     }
 
-    /// A key that the chart does not have.
+    /// Reports a key that the chart does not have.
     fn unknown(&mut self, place: &str, entry: &Entry, map: &Map) {
         let key = &entry.key;
         let path = join(place, key);
+        // Keys with these prefixes, and keys that hold an anchor, are the user's own YAML helpers.
         let own = key.starts_with("x-") || key.starts_with(['_', '.']);
         let carries = |at: &Spot| {
             at.file == entry.at.file && (entry.at.start..=entry.value.at.end).contains(&at.start)
         };
-        // What SOPS needs to decrypt the others.
+        // SOPS stores its decryption metadata under this key.
         let sealed = key == "sops" && entry.value.find(&["mac"]).is_some();
         if own
             || sealed
@@ -256,7 +257,7 @@ impl Shape<'_> {
             return;
         }
         let Some(meant) = meant(place, key) else {
-            // Other charts of an umbrella may read it.
+            // Other charts under an umbrella may read unknown global keys.
             if place != "global" {
                 let what = if place.is_empty() { "the chart" } else { place };
                 let fault = fault(format!("{what} has no key `{key}`"));
@@ -276,7 +277,8 @@ impl Shape<'_> {
         self.found.push(fault.so(missing(&meant)).fix(fix).edit(rename.flatten()));
     }
 
-    /// Another name for a key, unless an alias brings it in, or a component would be gone with it.
+    /// Returns the edit that renames a key. Returns `None` if the key comes from an alias, or if
+    /// the rename would disable a component.
     fn rename(&self, place: &str, entry: &Entry, name: &str) -> Option<Edit> {
         if removes(&join(place, name), &entry.value) {
             return None;
@@ -286,7 +288,7 @@ impl Shape<'_> {
         (written.trim_matches(['"', '\'']) == entry.key).then_some(Edit { at: entry.at, text })
     }
 
-    /// Labels of nodes or pods, which are text.
+    /// Checks that node or pod label values are strings.
     fn labels(&mut self, path: &str, labels: &Map) {
         for entry in &labels.entries {
             let written = self.chart.values.sources[entry.at.file].slice(entry.value.at);
@@ -317,7 +319,7 @@ impl Shape<'_> {
         }
     }
 
-    /// An item of a list of maps.
+    /// Checks an item in a list of maps.
     fn item(&mut self, path: &str, item: &Node, entry: &Entry) {
         if let Some(map) = item.map() {
             return self.fields(path, map);
@@ -340,7 +342,7 @@ impl Shape<'_> {
         self.found.push(fault.fix(fix).edit(edit));
     }
 
-    /// The fields of something that the API server gets as it is written.
+    /// Checks the field names of a structure that is passed to the API server unchanged.
     fn fields(&mut self, path: &str, map: &Map) {
         self.lost(path, map);
         let name = path.rsplit('.').next().unwrap_or(path);
@@ -420,7 +422,7 @@ impl Shape<'_> {
             .edit(edit.filter(|_| !written.starts_with('*') && !removes(path, &entry.value)))
     }
 
-    /// A copy of all values of a release, or of the chart's.
+    /// Reports a file that is a full dump of a release's or the chart's values.
     fn dump(&mut self) {
         let root = &self.chart.values.root;
         let whole = DUMP.iter().all(|path| self.chart.get(path).is_some());
@@ -445,7 +447,7 @@ impl Shape<'_> {
     }
 }
 
-/// A map that is there without anything in it.
+/// Reports a map that is set to null, which removes all of its defaults.
 fn emptied(chart: &Chart<'_>, path: &str, entry: &Entry) -> Fault {
     let fault = Fault::at(
         Code::ValuesType,
@@ -478,8 +480,8 @@ fn emptied(chart: &Chart<'_>, path: &str, entry: &Entry) -> Fault {
     fault.fix(format!("write `{}: {{}}`, or remove the line", entry.key)).edit(edit)
 }
 
-/// At the top of the file and below `global` a key that is not the chart's is unknown, and further
-/// down another's.
+/// Returns the unknown-key code for keys at the top level or under `global`, and `within` for all
+/// others.
 fn code(path: &str, within: Code) -> Code {
     match path.split_once('.') {
         None | Some(("global", _)) => Code::ValuesUnknownKey,
@@ -487,8 +489,8 @@ fn code(path: &str, within: Code) -> Code {
     }
 }
 
-/// The key that was probably meant, with its path: one of the same map, else the only one of that
-/// name.
+/// Suggests the path of the intended key: a similar key in the same map, or else the only key with
+/// that name elsewhere.
 fn meant(place: &str, key: &str) -> Option<String> {
     let here = keys::within(place);
     if let Some(right) = nearest(key, &here) {
@@ -509,13 +511,13 @@ fn meant(place: &str, key: &str) -> Option<String> {
     }
 }
 
-/// The name that differs in its spelling alone, or by a slip.
+/// Returns the known name that differs from `key` only in case, separators or a typo.
 fn nearest<'a>(key: &str, known: &[&'a str]) -> Option<&'a str> {
     let spelled = known.iter().copied().find(|name| same(name, key));
     spelled.or_else(|| closest(key, known.iter().copied()).filter(|_| key.len() > 3))
 }
 
-/// Whether two names differ in capitals and dashes alone.
+/// Compares two names, ignoring case, dashes and underscores.
 fn same(a: &str, b: &str) -> bool {
     letters(a).eq(letters(b))
 }
@@ -525,10 +527,10 @@ fn letters(text: &str) -> impl Iterator<Item = u8> {
     letters.map(|byte| byte.to_ascii_lowercase())
 }
 
-/// A setting that no budget of the chart has.
+/// A key that the worker's and Kueue's PDB templates ignore.
 const MAX_UNAVAILABLE: &str = "podDisruptionBudget.maxUnavailable";
 
-/// What renders in place of what was meant.
+/// Describes what the chart renders when the intended key is not set.
 fn default(path: &str, meant: &str) -> &'static str {
     match meant {
         _ if meant.ends_with(MAX_UNAVAILABLE) => "the PDB by its minAvailable",
@@ -540,7 +542,7 @@ fn default(path: &str, meant: &str) -> &'static str {
     }
 }
 
-/// What the lack of a setting does.
+/// Describes the consequence of the intended key not being set.
 fn missing(meant: &str) -> &'static str {
     match meant {
         _ if meant.ends_with(MAX_UNAVAILABLE) => {

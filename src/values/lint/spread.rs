@@ -1,4 +1,5 @@
-//! Topology spread constraints: what they count, and whether the API server takes them.
+//! Lints topology spread constraints: which pods they count, and whether the API server accepts
+//! them.
 
 use std::collections::HashMap;
 
@@ -13,18 +14,18 @@ use crate::values::reader::{Data, Entry, Node};
 
 use super::{Chart, Edit, Fault, and, join};
 
-/// How surely replicas are kept on different nodes.
+/// How reliably a component's replicas are kept on different nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Apart {
-    /// By a hard constraint that works.
+    /// A working hard constraint separates them.
     Surely,
-    /// By one that does not work, which is told.
+    /// A hard constraint exists but is broken, which is reported separately.
     Faulty,
-    /// By none, or as a preference.
+    /// There is no constraint, or only a preference.
     No,
 }
 
-/// Finds what is wrong.
+/// Appends the topology spread faults to `found`.
 pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
     for id in chart.components() {
         let Some(path) = id.info().spread_key else { continue };
@@ -44,7 +45,7 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
     }
 }
 
-/// Why the API server refuses a constraint.
+/// Returns the reason why the API server rejects a constraint, if it does.
 fn refusal(item: &Node, (key, mode): (&str, &str), repeated: bool) -> Option<String> {
     let skew = item.find(&["maxSkew"]).and_then(Node::count);
     if skew.is_none_or(|skew| skew < 1) {
@@ -67,7 +68,7 @@ fn refused(item: &Node, path: &str, why: &str) -> Fault {
         .fix("complete the constraint, or remove it")
 }
 
-/// What a constraint counts wrong.
+/// Reports a constraint whose label selector is missing, empty or selects the wrong pods.
 fn selector_fault(chart: &Chart<'_>, id: ComponentId, path: &str, item: &Node) -> Option<Fault> {
     let title = id.info().title;
     let entry =
@@ -75,7 +76,7 @@ fn selector_fault(chart: &Chart<'_>, id: ComponentId, path: &str, item: &Node) -
     let labels = map([("matchLabels", own_labels(chart, id))]);
     let right = format!("labelSelector: {}", flow(&labels));
     let Some(entry) = entry else {
-        // The worker's template adds its own.
+        // The worker's template adds its own selector.
         if id == ComponentId::Worker {
             return None;
         }
@@ -136,7 +137,8 @@ fn selector_fault(chart: &Chart<'_>, id: ComponentId, path: &str, item: &Node) -
     Some(fault.fix(format!("write `{right}`")))
 }
 
-/// The selector, below the first field of the constraint that stands on a line of its own.
+/// Returns the edit that adds a selector to a constraint. In block style, it goes on a new line
+/// after the last scalar field.
 fn added(chart: &Chart<'_>, item: &Node, right: &str) -> Option<Edit> {
     let source = &chart.values.sources[item.at.file];
     if source.slice(item.at).starts_with('{') {
@@ -157,7 +159,7 @@ fn added(chart: &Chart<'_>, item: &Node, right: &str) -> Option<Edit> {
     Some(Edit { at, text: format!("{newline}{:column$}{right}", "") })
 }
 
-/// The labels by which a component's pods are told from all others.
+/// Returns the labels that distinguish a component's pods from all others.
 fn own_labels(chart: &Chart<'_>, id: ComponentId) -> Value {
     let labels = pod_labels(chart, id);
     let telling = |key: &str| match id {
@@ -169,10 +171,10 @@ fn own_labels(chart: &Chart<'_>, id: ComponentId) -> Value {
     map(told.filter_map(|(key, value)| Some((key, Value::Text(value?)))))
 }
 
-/// Stands at the beginning of a label's value for what the release decides.
+/// A wildcard prefix in a label value, for the part that depends on the release name.
 const ANY: &str = "*";
 
-/// Whether a label has a value, or may have.
+/// Returns whether `value` matches the pattern `has`, which may start with the wildcard.
 fn may_be(has: &str, value: &str) -> bool {
     match has.strip_prefix(ANY) {
         Some(end) => value.ends_with(end),
@@ -180,8 +182,8 @@ fn may_be(has: &str, value: &str) -> bool {
     }
 }
 
-/// The labels of a component's pods, in the order of the chart's documentation; `None` for a value
-/// that the release decides.
+/// Returns the labels of a component's pods, in the order of the chart's documentation. A value is
+/// `None` if it depends on the release.
 fn pod_labels(chart: &Chart<'_>, id: ComponentId) -> Vec<(&'static str, Option<String>)> {
     let text = |path: &str, default: &str| {
         let value =
@@ -233,10 +235,10 @@ fn pod_labels(chart: &Chart<'_>, id: ComponentId) -> Vec<(&'static str, Option<S
     }
 }
 
-/// A place below a selector, and its path from there.
+/// A span inside a selector, with its path relative to the selector.
 type Place = (super::Spot, String);
 
-/// The first requirement that the pods do not meet.
+/// Returns the first requirement of the selector that the pod labels do not meet.
 fn mismatch(pod: &[(&str, Option<String>)], selector: &Entry) -> Option<(Place, String)> {
     let wanted = selector.value.find(&["matchLabels"]).and_then(Node::map);
     for entry in wanted.map(|map| map.entries.as_slice()).unwrap_or_default() {
@@ -268,7 +270,7 @@ fn mismatch(pod: &[(&str, Option<String>)], selector: &Entry) -> Option<(Place, 
     None
 }
 
-/// Why an affinity term does not mean the component's own pods; with the place of its selector.
+/// Returns where and why an affinity term fails to select the component's own pods.
 pub(super) fn misses(
     chart: &Chart<'_>,
     id: ComponentId,
@@ -279,12 +281,12 @@ pub(super) fn misses(
     mismatch(&pod_labels(chart, id), selector).map(|((at, _), what)| (at, what))
 }
 
-/// The label by which a component's own pods are told, as a selector has it.
+/// Returns a selector for the component's own pods, in YAML flow style.
 pub(super) fn own_selector(chart: &Chart<'_>, id: ComponentId) -> String {
     flow(&map([("matchLabels", own_labels(chart, id))]))
 }
 
-/// Whether it counts the pods of other components as well.
+/// Returns where and why a selector also matches the pods of other components.
 fn strangers(chart: &Chart<'_>, id: ComponentId, selector: &Entry) -> Option<(Place, String)> {
     let others = ComponentId::ALL.iter().copied().filter(|other| *other != id);
     let counted: Vec<&str> = others
@@ -299,14 +301,14 @@ fn selected(selector: &serde_json::Value, labels: Option<(String, String)>) -> b
     let selector: Result<LabelSelector, _> = objects::from_json(selector);
     let labels: HashMap<String, String> = labels.into_iter().collect();
     let labels: Result<StringMap, _> = objects::from_json(&labels);
-    // What cannot be understood is told elsewhere.
+    // Malformed selectors are reported elsewhere.
     match (selector, labels) {
         (Ok(selector), Ok(labels)) => selectors::matches(&selector, &labels),
         _ => true,
     }
 }
 
-/// Whether the values keep the replicas of a component on different nodes.
+/// Returns how reliably the values keep a component's replicas on different nodes.
 pub(super) fn apart(chart: &Chart<'_>, id: ComponentId) -> Apart {
     let info = id.info();
     let constraints = info.spread_key.and_then(|path| Some((path, chart.get(path)?)));

@@ -1,4 +1,4 @@
-//! Components that are switched off: an upgrade deletes them.
+//! Lints disabled components, which the next upgrade deletes.
 
 use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
@@ -6,13 +6,13 @@ use crate::values::reader::{Data, Node};
 
 use super::{Chart, Fault, Nodes};
 
-/// A key that decides whether a component is there.
+/// A key that enables or disables a component.
 struct Switch {
     key: &'static str,
     title: &'static str,
-    /// What goes with it.
+    /// A description of what is lost if the component is disabled.
     loss: &'static str,
-    /// By what a cluster shows that it is there.
+    /// The component whose Deployment shows whether a cluster has it installed.
     id: Option<ComponentId>,
 }
 
@@ -67,7 +67,7 @@ const SWITCHES: &[Switch] = &[
     },
 ];
 
-/// Finds them.
+/// Appends a fault for each disabled component to `found`.
 pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
     found.extend(SWITCHES.iter().filter_map(|switch| fault(chart, switch)));
 }
@@ -80,7 +80,7 @@ fn fault(chart: &Chart<'_>, switch: &Switch) -> Option<Fault> {
         switch.key,
         format!("this switches {} off", switch.title),
     );
-    // Where it is not there, nothing is lost.
+    // Nothing is lost if the cluster does not have the component.
     let gone = match (chart.nodes, switch.id) {
         (Nodes::Of(snapshot), Some(id)) => snapshot
             .deployments
@@ -89,6 +89,7 @@ fn fault(chart: &Chart<'_>, switch: &Switch) -> Option<Fault> {
         _ => false,
     };
     let (home, _) = switch.key.rsplit_once('.')?;
+    // An empty `podDisruptionBudget` next to the switch suggests an indentation mistake.
     let slipped = chart.get(&format!("{home}.podDisruptionBudget"));
     let slipped = slipped.is_some_and(|budget| budget.value.data == Data::Null);
     let fault = fault.renders("nothing of it");
@@ -104,8 +105,8 @@ fn fault(chart: &Chart<'_>, switch: &Switch) -> Option<Fault> {
     })
 }
 
-/// Whether a switch with this value is off. A subchart's condition heeds nothing but `false`; a
-/// template is left out for lack of a value, too.
+/// Returns whether this value disables the component. A subchart condition only reacts to `false`,
+/// but a template's `if` also treats null as off.
 fn off(key: &str, value: &Node) -> bool {
     match value.data {
         Data::Flag(flag) => !flag,
@@ -114,7 +115,7 @@ fn off(key: &str, value: &Node) -> bool {
     }
 }
 
-/// Whether what is at a path belongs to something that is switched off.
+/// Returns whether `path` belongs to a disabled component.
 pub(super) fn within_off(chart: &Chart<'_>, path: &str) -> bool {
     SWITCHES.iter().any(|switch| {
         let home = switch.key.rsplit_once('.').map_or("", |(home, _)| home);
@@ -123,7 +124,7 @@ pub(super) fn within_off(chart: &Chart<'_>, path: &str) -> bool {
     })
 }
 
-/// Whether a value would switch a component off at this path, though it does nothing as it is.
+/// Returns whether `value` would disable a component if it were moved to `path`.
 pub(super) fn removes(path: &str, value: &Node) -> bool {
     SWITCHES.iter().any(|switch| {
         let below = match switch.key.strip_prefix(path) {

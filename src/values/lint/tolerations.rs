@@ -1,4 +1,4 @@
-//! Tolerations that send pods back to a drained node, or that take the default ones' place.
+//! Lints tolerations that let pods return to a drained node, or that replace the defaults.
 
 use crate::document::codes::Code;
 use crate::gpustack::setting::{Setting, map};
@@ -8,7 +8,8 @@ use crate::values::reader::Node;
 use super::switches::within_off;
 use super::{Chart, Fault};
 
-/// DaemonSets that have to be on every node, and what a node lacks without them.
+/// DaemonSets that must run on every node: the tolerations key, the display name, and the
+/// consequence for a node without them.
 const EVERYWHERE: [(&str, &str, &str); 3] = [
     (
         "csi-driver-nfs.node.tolerations",
@@ -27,7 +28,7 @@ const EVERYWHERE: [(&str, &str, &str); 3] = [
     ),
 ];
 
-/// Whether something tolerates every taint that keeps or drives pods away.
+/// Returns whether a toleration is a wildcard for taints that block scheduling or evict pods.
 fn everything(item: &Node) -> bool {
     let text = |key| item.find(&[key]).and_then(Node::text).unwrap_or_default();
     text("key").is_empty()
@@ -36,7 +37,7 @@ fn everything(item: &Node) -> bool {
         && item.map().is_some()
 }
 
-/// A DaemonSet that keeps away from nodes which need it.
+/// Reports DaemonSets whose tolerations keep them off nodes that need them.
 fn missing_nodes(chart: &Chart<'_>, found: &mut Vec<Fault>) {
     for (path, title, consequence) in EVERYWHERE {
         let Some(entry) = chart.get(path).filter(|_| !within_off(chart, path)) else { continue };
@@ -60,14 +61,14 @@ fn missing_nodes(chart: &Chart<'_>, found: &mut Vec<Fault>) {
     }
 }
 
-/// Finds them.
+/// Appends the toleration faults to `found`.
 pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
     missing_nodes(chart, found);
     let mut seen = Vec::new();
     for id in chart.components() {
         let info = id.info();
         let path = info.tolerations_key;
-        // The snapshot controller shares the NFS controller's.
+        // The snapshot controller shares the NFS controller's tolerations.
         if seen.contains(&path) {
             continue;
         }
