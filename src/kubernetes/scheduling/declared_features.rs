@@ -1,7 +1,7 @@
-//! Features of the kubelet that a pod needs
+//! The NodeDeclaredFeatures filter, which requires the kubelet features that a pod needs
 //! (`pkg/scheduler/framework/plugins/nodedeclaredfeatures/nodedeclaredfeatures.go`,
-//! `k8s.io/component-helpers/nodedeclaredfeatures/features`). While nodes are upgraded one by one,
-//! some have them.
+//! `k8s.io/component-helpers/nodedeclaredfeatures/features`). During a rolling upgrade, only some
+//! nodes have them.
 
 use super::{Decision, NodeChoice, NodeState, Plugin, Undecided};
 use crate::cluster::objects::PodSpec;
@@ -9,10 +9,10 @@ use crate::cluster::snapshot::NODE_STATUS;
 
 const PLUGIN: Plugin = Plugin::new("NodeDeclaredFeatures");
 
-/// What a kubelet declares that can restart all containers of a pod when one exits.
+/// Feature declared by kubelets that can restart all of a pod's containers when one exits.
 const RESTARTS_ALL: &str = "RestartAllContainersOnContainerExits";
 
-/// The features that a pod needs.
+/// Returns the kubelet feature that a pod needs, if any.
 pub(super) fn needed(spec: &PodSpec) -> Option<&'static str> {
     let mut rules = spec
         .containers
@@ -22,12 +22,12 @@ pub(super) fn needed(spec: &PodSpec) -> Option<&'static str> {
     rules.any(|rule| rule.action == "RestartAllContainers").then_some(RESTARTS_ALL)
 }
 
-/// A node must declare what a pod needs.
+/// Rejects a node that does not declare the feature that the pod needs.
 pub(super) fn filter(node: &NodeState<'_>, choice: &NodeChoice) -> Decision {
     let declared = &node.node.status.declared_features;
     match choice.feature {
         Some(needed) if !declared.iter().any(|feature| feature == needed) => {
-            // Some files lack what nodes report.
+            // Some input files omit node status.
             if node.allocatable.is_empty() {
                 return Decision::Unknown(Undecided {
                     missing: Some(NODE_STATUS),

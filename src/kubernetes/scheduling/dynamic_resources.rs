@@ -1,6 +1,8 @@
-//! Dynamic resources (`pkg/scheduler/framework/plugins/dynamicresources/dynamicresources.go`):
-//! where a claim that has its devices can be used. Which devices are free is not modelled, so where
-//! a claim gets some cannot be decided.
+//! The DynamicResources filter
+//! (`pkg/scheduler/framework/plugins/dynamicresources/dynamicresources.go`).
+//!
+//! It checks where an allocated ResourceClaim can be used. Device availability is not modeled, so
+//! the result is unknown for a claim that still needs allocation.
 
 use super::{Decision, Filter, Incoming, NodeSet, NodeState, Placement, Plugin, Undecided, first};
 use crate::cluster::objects::{NodeSelector, PodSpec, ResourceClaim};
@@ -15,7 +17,7 @@ const DEVICE_CLASS: &str = "deviceclass.resource.kubernetes.io/";
 
 const NOT_MODELLED: &str = "which devices are free is not modelled";
 
-/// Whether a resource comes from a device class rather than from what a node reports.
+/// Returns whether a resource is provided by a DeviceClass rather than reported by nodes.
 pub(super) fn from_device_class(resource: &str) -> bool {
     resource.starts_with(DEVICE_CLASS)
 }
@@ -29,11 +31,11 @@ fn requests_device_class(spec: &PodSpec) -> bool {
         .any(|name| from_device_class(name))
 }
 
-/// The dynamic resource claims of a pod that is to be placed.
+/// PreFilter state for a pod's ResourceClaims.
 pub(super) struct DynamicResources<'a> {
-    /// What is said before a node is looked at.
+    /// The PreFilter result.
     before: Decision,
-    /// Nodes on which the devices of its claims can be used.
+    /// Node selectors of the pod's allocated claims.
     selectors: Vec<&'a NodeSelector>,
 }
 
@@ -81,7 +83,7 @@ impl<'a> DynamicResources<'a> {
         Self { before: first(said.into_iter()), selectors }
     }
 
-    /// What is said before a node is looked at, so of every node.
+    /// Returns the PreFilter result, which applies to every node.
     pub(super) fn before(&self) -> Decision {
         self.before.clone()
     }
@@ -101,9 +103,9 @@ impl<'a> Filter<'a> for DynamicResources<'a> {
     }
 }
 
-/// Whether a claim keeps its devices: a pod that has a node uses it, or something other than pods
-/// does. Once the last one is gone, they are taken away
-/// (`pkg/controller/resourceclaim/controller.go`, syncClaim).
+/// Returns whether a claim stays allocated, because a scheduled pod or a non-pod consumer uses it.
+/// It is deallocated when the last consumer is gone (`pkg/controller/resourceclaim/controller.go`,
+/// syncClaim).
 fn held(placement: &Placement<'_>, claim: &ResourceClaim) -> bool {
     let meta = &claim.metadata;
     let uses = |spec: &PodSpec| {
@@ -115,7 +117,7 @@ fn held(placement: &Placement<'_>, claim: &ResourceClaim) -> bool {
         || claim.status.reserved_for.iter().any(|consumer| consumer.resource != "pods")
 }
 
-/// Every class must exist before devices are looked for.
+/// Evaluates an unallocated claim. A missing DeviceClass rejects it before devices are searched.
 fn unallocated(snapshot: &Snapshot, claim: &ResourceClaim) -> Decision {
     let requests = &claim.spec.devices.requests;
     if requests.is_empty() {
@@ -189,7 +191,7 @@ mod tests {
                 ),
                 [ELSEWHERE, "fits"],
             ),
-            // Its last pod is gone: the devices are taken away.
+            // The claim's last pod is gone, so it is deallocated.
             (
                 format!(
                     "resourceclaim d/c {{{request}, status: {{{on_b}, reservedFor: [{{resource: \

@@ -1,4 +1,4 @@
-//! The placement of a cluster that differs from the one before by a few pods.
+//! Incremental update of a placement to a snapshot that differs by a few pods.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -12,8 +12,8 @@ use super::placement::First;
 use super::{NodeSet, Placement};
 
 impl<'a> Placement<'a> {
-    /// The placement of a later snapshot, as read. It differs from this one's by the pods with
-    /// these indexes, and in nothing else that a placement knows.
+    /// Resets the placement to that of a later snapshot, keeping the caches that are still valid.
+    /// The snapshots must differ only in `pods`, as far as scheduling is concerned.
     pub fn follow(&mut self, snapshot: &'a Snapshot, pods: &BTreeSet<PodId>) {
         let before = self.snapshot;
         let mut left = NodeSet::default();
@@ -66,6 +66,7 @@ impl<'a> Placement<'a> {
             }
         }
         first.renewed.push(nodes);
+        // A new identity invalidates the results that prepared pods have cached.
         first.origin = Rc::default();
         first.history.take();
         *self = Self::as_first(snapshot, self.first.clone());

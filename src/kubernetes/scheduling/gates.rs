@@ -1,22 +1,22 @@
-//! What keeps the default scheduler from looking at a pod: its gates
-//! (`pkg/scheduler/framework/plugins/schedulinggates/scheduling_gates.go`), another scheduler's
-//! name, and a group of pods that is placed as a whole or not at all
+//! Reasons why the default scheduler does not schedule a pod individually: scheduling gates
+//! (`pkg/scheduler/framework/plugins/schedulinggates/scheduling_gates.go`), another
+//! `schedulerName`, and gang scheduling
 //! (`pkg/scheduler/framework/plugins/gangscheduling/gangscheduling.go`).
 
 use crate::cluster::objects::PodSpec;
 
-/// Whether gates keep the scheduler from looking at the pod.
+/// Returns whether the pod has scheduling gates.
 pub fn gated(spec: &PodSpec) -> bool {
     !spec.scheduling_gates.is_empty()
 }
 
-/// The scheduler that decides, where it is another than the default one.
+/// Returns the pod's scheduler name, unless it is the default scheduler.
 pub fn other_scheduler(spec: &PodSpec) -> Option<&str> {
     spec.scheduler_name.as_deref().filter(|name| !name.is_empty() && *name != "default-scheduler")
 }
 
-/// Whether the scheduler places the pod only together with others. A server that does not know such
-/// groups drops the field.
+/// Returns whether the pod is gang-scheduled. API servers without the feature drop these fields, so
+/// no version check is needed.
 pub fn grouped(spec: &PodSpec) -> bool {
     spec.scheduling_group.is_some() || spec.workload_ref.is_some()
 }

@@ -1,5 +1,6 @@
-//! Required affinity and anti-affinity to pods, and the anti-affinity of pods already there
-//! (`pkg/scheduler/framework/plugins/interpodaffinity/filtering.go`). Terminating pods count.
+//! The InterPodAffinity filter: the pod's required affinity and anti-affinity, and the
+//! anti-affinity of existing pods
+//! (`pkg/scheduler/framework/plugins/interpodaffinity/filtering.go`). Terminating pods still count.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,11 +21,11 @@ use super::{
 
 const PLUGIN: Plugin = Plugin::new("InterPodAffinity");
 
-/// The label that the API server puts on every namespace (`pkg/apis/core/v1/defaults.go`,
+/// Label that the API server sets on every namespace (`pkg/apis/core/v1/defaults.go`,
 /// SetDefaults_Namespace).
 const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
 
-/// Whether something holds; unknown says what was not read.
+/// A three-valued match result. `Unknown` describes the missing data.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Holds {
     Yes,
@@ -32,13 +33,13 @@ enum Holds {
     Unknown(Undecided),
 }
 
-/// A term as its pod means it.
+/// An affinity term, resolved against the pod that declares it.
 struct Term<'a> {
     spec: &'a PodAffinityTerm,
-    /// With the pod's label keys merged in, as at creation (`pkg/registry/core/pod/strategy.go`,
-    /// mutatePodAffinity).
+    /// The selector with the pod's label keys merged in, as at creation
+    /// (`pkg/registry/core/pod/strategy.go`, mutatePodAffinity).
     selector: Option<Cow<'a, LabelSelector>>,
-    /// Namespace of the pod whose term it is.
+    /// Namespace of the declaring pod.
     namespace: &'a str,
 }
 
@@ -54,8 +55,8 @@ fn affinity(spec: &PodSpec) -> &[PodAffinityTerm] {
     &spec.affinity.pod_affinity.required_during_scheduling_ignored_during_execution
 }
 
-/// The terms for which a pod prefers nodes by the pods of its own namespace: topology key, weight
-/// (below 0 for anti-affinity) and who is meant.
+/// Returns the topology key, weight and selector of each preferred term, for scoring against pods
+/// in the same namespace. Anti-affinity has negative weights.
 pub(super) fn preferred<'a>(pod: &Incoming<'a>) -> Vec<(&'a str, i64, LabelSelector)> {
     let affinity = &pod.spec.affinity;
     let mut found = Vec::new();
@@ -77,14 +78,13 @@ pub(super) fn preferred<'a>(pod: &Incoming<'a>) -> Vec<(&'a str, i64, LabelSelec
     found
 }
 
-/// Whether a pod requires others in its domain.
+/// Returns whether a pod has required pod affinity.
 pub fn wants_company(spec: &PodSpec) -> bool {
     !affinity(spec).is_empty()
 }
 
-/// Whether a pod with a node is one that another one, which has none and wants company, requires in
-/// its domain: whether its arrival is an event by which the scheduler tries that one again
-/// (`plugin.go`, isSchedulableAfterPodChange).
+/// Returns whether `placed` matches the required affinity of the Pending pod `waits`, in which case
+/// its arrival makes the scheduler retry that pod (`plugin.go`, isSchedulableAfterPodChange).
 pub fn wants_to_be_near(
     placement: &Placement<'_>,
     waits: &Occupant<'_>,
@@ -94,7 +94,7 @@ pub fn wants_to_be_near(
     meant_by_all(&terms, placement, placed.namespace, placed.labels) == Holds::Yes
 }
 
-/// The required anti-affinity terms of a pod.
+/// Returns a pod's required anti-affinity terms.
 pub(super) fn anti_affinity(spec: &PodSpec) -> &[PodAffinityTerm] {
     &spec.affinity.pod_anti_affinity.required_during_scheduling_ignored_during_execution
 }
@@ -114,7 +114,8 @@ impl<'a> Term<'a> {
         Self { spec, selector, namespace }
     }
 
-    /// Whether a pod is meant (`k8s.io/kube-scheduler/framework/types.go`, AffinityTerm.Matches).
+    /// Returns whether the term matches a pod (`k8s.io/kube-scheduler/framework/types.go`,
+    /// AffinityTerm.Matches).
     fn means(&self, placement: &Placement<'_>, namespace: &str, labels: &StringMap) -> Holds {
         if !self.selector.as_ref().is_some_and(|selector| matches(selector, labels)) {
             return Holds::No;
@@ -144,7 +145,7 @@ impl<'a> Term<'a> {
     }
 }
 
-/// A pod must be meant by every term (podMatchesAllAffinityTerms).
+/// Returns whether a pod matches every term (podMatchesAllAffinityTerms).
 fn meant_by_all(
     terms: &[Term<'_>],
     placement: &Placement<'_>,
@@ -162,7 +163,8 @@ fn meant_by_all(
     result
 }
 
-/// Domains (label and value) with a pod that counts; the reason where that cannot be told.
+/// Topology domains (label key and value) that contain a matching pod. An uncertain match has the
+/// reason as its value.
 #[derive(Default)]
 struct Domains<'a>(BTreeMap<(&'a str, &'a str), Option<Undecided>>);
 
@@ -189,7 +191,7 @@ impl<'a> Domains<'a> {
         }
     }
 
-    /// Refuses a node that lies in one of the domains.
+    /// Rejects a node that is in one of the domains.
     fn refuse(&self, node: &NodeState<'_>, words: &str) -> Decision {
         if self.0.is_empty() {
             return Decision::Fits;
@@ -202,11 +204,11 @@ impl<'a> Domains<'a> {
     }
 }
 
-/// Key and value.
+/// A label's key and value.
 type Label<'a> = (&'a str, &'a str);
 
-/// Pods with required anti-affinity, as their node and their place on it, by a label that all have
-/// whom a term means; by `None` where the term names no label.
+/// Index of pods with required anti-affinity, each stored as its node and position on that node.
+/// The key is one label that a term requires, or `None` if the term has no `matchLabels`.
 #[derive(Clone, Debug)]
 pub(super) struct AntiAffinityIndex<'a>(HashMap<Option<Label<'a>>, BTreeSet<(NodeId, usize)>>);
 
@@ -221,7 +223,7 @@ impl<'a> AntiAffinityIndex<'a> {
         known
     }
 
-    /// Puts the pods of a node in the place of those that were on it.
+    /// Replaces a node's entries with those of its new state.
     pub(super) fn exchange(&mut self, node: NodeId, old: &NodeState<'a>, new: &NodeState<'a>) {
         for (label, place) in Self::on(old) {
             if let Some(known) = self.0.get_mut(&label) {
@@ -233,7 +235,7 @@ impl<'a> AntiAffinityIndex<'a> {
         }
     }
 
-    /// The labels that those on a node mean, with their places there.
+    /// Returns the index key and position for each anti-affinity term of the node's pods.
     fn on(state: &NodeState<'a>) -> impl Iterator<Item = (Option<Label<'a>>, usize)> {
         state.occupants().enumerate().flat_map(|(place, pod)| {
             let selectors =
@@ -245,7 +247,7 @@ impl<'a> AntiAffinityIndex<'a> {
         })
     }
 
-    /// Those that may mean a pod with these labels.
+    /// Returns the pods whose anti-affinity may match a pod with these labels.
     fn of(&self, labels: &StringMap) -> Vec<(NodeId, usize)> {
         let labels = labels.iter().map(|(key, value)| Some((key.as_str(), value.as_str())));
         let known = labels.chain([None]).filter_map(|label| self.0.get(&label));
@@ -253,24 +255,24 @@ impl<'a> AntiAffinityIndex<'a> {
     }
 }
 
-/// The terms of a pod and those of the pods there, held against the pods there.
+/// PreFilter state: the domains in which the pod's terms, or those of existing pods, match.
 pub(super) struct InterPodAffinity<'a> {
     affinity: Vec<Term<'a>>,
     anti: Vec<Term<'a>>,
-    /// Where pods are that every affinity term means.
+    /// Domains with a pod that matches every affinity term.
     wanted: Domains<'a>,
-    /// Whether the pod is meant by its own affinity terms.
+    /// Whether the pod matches its own affinity terms.
     own: Holds,
-    /// Where pods are that an anti-affinity term means.
+    /// Domains with a pod that matches an anti-affinity term.
     anti_affinity: Domains<'a>,
-    /// Where pods are whose anti-affinity means the incoming pod.
+    /// Domains with a pod whose anti-affinity matches the incoming pod.
     existing_anti_affinity: Domains<'a>,
-    /// What was not read of the pods and nodes.
+    /// Set if some pods or nodes were not read.
     unread: Option<Undecided>,
 }
 
 impl<'a> InterPodAffinity<'a> {
-    /// Looks at the pods that may be meant, and at those that may mean this one.
+    /// Scans the pods that this pod's terms may match, and those whose terms may match it.
     pub(super) fn new(placement: &Placement<'a>, incoming: &Incoming<'a>) -> Self {
         let unread = placement.nodes_known().and_then(|()| placement.pods_known()).err();
         let own: Vec<&PodAffinityTerm> =
@@ -286,8 +288,8 @@ impl<'a> InterPodAffinity<'a> {
             existing_anti_affinity: Domains::default(),
             unread: unread.map(|unread| Undecided::unread("affinity between pods", &unread)),
         };
-        // Such a term may mean pods of any namespace, and what is not known of these is told of the
-        // first.
+        // A namespace selector can match pods in any namespace, so scan all pods. The first
+        // uncertain match in a domain provides the reason.
         if own.iter().any(|term| term.namespace_selector.is_some()) {
             for node in placement.nodes() {
                 for pod in node.occupants() {
@@ -322,7 +324,7 @@ impl<'a> InterPodAffinity<'a> {
         this
     }
 
-    /// Notes the domains of a pod that the incoming pod's terms mean.
+    /// Records the domains of an existing pod that matches the incoming pod's terms.
     fn note_if_meant(
         &mut self,
         placement: &Placement<'_>,
@@ -339,7 +341,7 @@ impl<'a> InterPodAffinity<'a> {
         }
     }
 
-    /// Notes the domains of a pod whose anti-affinity means the incoming pod.
+    /// Records the domains of an existing pod whose anti-affinity matches the incoming pod.
     fn note_if_repelling(
         &mut self,
         placement: &Placement<'_>,
@@ -347,7 +349,7 @@ impl<'a> InterPodAffinity<'a> {
         pod: &Occupant<'a>,
         incoming: &Incoming<'_>,
     ) {
-        // Most terms stay in their own namespace, which is quicker to compare than labels.
+        // Most terms apply only to their own namespace, which is cheaper to compare than labels.
         let reaches = |spec: &&PodAffinityTerm| {
             pod.namespace == incoming.namespace
                 || !spec.namespaces.is_empty()
@@ -375,12 +377,13 @@ impl<'a> InterPodAffinity<'a> {
             }
         }
         if let Some(unread) = self.unread.as_ref().filter(|_| missing) {
-            // A pod that was not read may be the one that is wanted.
+            // A pod that was not read might satisfy the term.
             return Decision::Unknown(unread.clone());
         }
         match unknown {
             _ if missing && self.wanted.0.values().any(Option::is_none) => refused(),
-            // The first of its kind may go anywhere (satisfyPodAffinity), if it is the first.
+            // If no pod matches anywhere, upstream admits a pod that matches its own terms, so that
+            // the first pod of a group can be scheduled (satisfyPodAffinity).
             _ if missing && self.wanted.0.is_empty() => match &self.own {
                 Holds::Yes => Decision::Fits,
                 Holds::No => refused(),
@@ -401,7 +404,7 @@ impl<'a> Filter<'a> for InterPodAffinity<'a> {
         if !self.affinity.is_empty() || self.unread.is_some() {
             return NodeSet::first_of(placement.size());
         }
-        // Only pods of some domains refuse.
+        // Without affinity terms, only nodes in anti-affinity domains can be rejected.
         let domains = self.anti_affinity.0.keys().chain(self.existing_anti_affinity.0.keys());
         placement.in_domains(domains.copied())
     }
@@ -413,8 +416,8 @@ impl<'a> Filter<'a> for InterPodAffinity<'a> {
         (known && self.affinity.is_empty()).then(|| nodes.collect())
     }
 
-    /// One pod must be meant by all affinity terms in each term's domain, and no pod by an
-    /// anti-affinity term, either way.
+    /// Requires a pod that matches all affinity terms in each term's domain, and no anti-affinity
+    /// match in either direction.
     fn filter(&self, node: &NodeState<'a>) -> Decision {
         first(
             [
@@ -574,7 +577,7 @@ mod tests {
                 "{place} {term}"
             );
         }
-        // What was merged in at creation stays, whatever became of the pod's own label.
+        // Keys merged at creation stay in the selector, even if the pod's label changes later.
         let merged = "topologyKey: host, matchLabelKeys: [rev], labelSelector: {matchExpressions: \
             [{key: rev, operator: In, values: ['2']}]}";
         assert_eq!(
@@ -605,20 +608,20 @@ mod tests {
                 format!("{{topologyKey: host, namespaces: [o], {}}}", app("z")),
                 [AFFINITY, AFFINITY, "fits", AFFINITY],
             ),
-            // Nobody anywhere matches: the first may go where the keys are, if it matches itself.
+            // No pod matches, so a self-matching pod fits any node that has the topology key.
             (
                 other,
                 format!("{{topologyKey: zone, {}}}", app("x")),
                 ["fits", "fits", "fits", AFFINITY],
             ),
             (other, format!("{{topologyKey: zone, namespaces: [o], {}}}", app("x")), [AFFINITY; 4]),
-            // Somebody matches: the next one must go there.
+            // A pod matches, so the next one must join its domain.
             (
                 "pod d/1 @a {metadata: {labels: {app: x}}}",
                 format!("{{topologyKey: zone, {}}}", app("x")),
                 ["fits", "fits", AFFINITY, AFFINITY],
             ),
-            // One pod must match all terms; two pods that match one each do not.
+            // A single pod must match all terms. Two pods that match one term each are not enough.
             (
                 other,
                 format!(
@@ -638,7 +641,7 @@ mod tests {
                 ),
                 [AFFINITY; 4],
             ),
-            // A match on a node without the key is a match nowhere.
+            // A matching pod on a node without the topology key does not count.
             (
                 "pod d/1 @e {metadata: {labels: {app: x}}}",
                 format!("{{topologyKey: zone, {}}}", app("x")),
@@ -674,7 +677,7 @@ mod tests {
         let labels = "? the labels of namespace o: namespaces were not read";
         assert_eq!(said(&snapshot, &selected("podAntiAffinity", "x")), [labels]);
         assert_eq!(said(&snapshot, &selected("podAntiAffinity", "z")), ["fits"]);
-        // An empty selector takes every namespace, whatever its labels.
+        // An empty selector matches every namespace, so its labels are not needed.
         let every = selected("podAntiAffinity", "x")
             .replace("namespaceSelector: {matchLabels: {team: t}}", "namespaceSelector: {}");
         assert_eq!(said(&snapshot, &every), [ANTI]);
@@ -687,7 +690,7 @@ mod tests {
         );
         assert_eq!(said(&snapshot, &both), [ANTI]);
 
-        // Where one that may be wanted is not, only one of the pod's own kind may begin.
+        // Outside the domain of a possible match, only a self-matching pod may fit.
         let mut snapshot = partial("node a\nnode b\npod o/1 @a {metadata: {labels: {app: x}}}");
         for kind in [Kind::Node, Kind::Pod] {
             snapshot.objects.cover(kind, Scope::Cluster, Ok(()));
@@ -696,7 +699,7 @@ mod tests {
         assert_eq!(said(&snapshot, &wants), [labels, labels]);
         assert_eq!(said(&snapshot, &wants.replacen("{app: x", "{app: w", 1)), [labels, AFFINITY]);
 
-        // A pod that was not read may be the one that is wanted.
+        // A pod that was not read might satisfy the term.
         let mut snapshot = partial("node a\npod d/1 @a {metadata: {labels: {app: y}}}");
         snapshot.objects.cover(Kind::Node, Scope::Cluster, Ok(()));
         snapshot.objects.cover(Kind::Pod, Scope::Node("a".to_owned()), Ok(()));

@@ -4,11 +4,11 @@ use std::borrow::Cow;
 
 use crate::cluster::objects::{LabelSelector, SelectorOperator, SelectorRequirement, StringMap};
 
-/// A selector with the values of a pod's own labels merged in, as at creation
+/// Merges the values of a pod's labels into a selector, as the API server does at creation
 /// (`pkg/registry/core/pod/strategy.go`, applyLabelKeysToLabelSelector).
 ///
-/// A key that the selector already has is left: an existing pod's selector has been merged before,
-/// and the API server refuses a new one with a key in both places.
+/// Keys that are already in the selector are skipped. They can only come from an earlier merge,
+/// because the API server rejects a new pod that has a key in both places.
 pub(super) fn merge_label_keys<'s>(
     selector: &'s LabelSelector,
     keys: &[String],

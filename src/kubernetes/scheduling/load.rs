@@ -1,4 +1,4 @@
-//! Whether nodes have room for several pods at once.
+//! Aggregate capacity checks, which prove that pods will fit regardless of scheduling order.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -9,7 +9,7 @@ use super::resources_fit::{self, Amounts};
 use super::{Incoming, NodeSet, NodeState, Placement};
 use crate::cluster::ids::NodeId;
 
-/// What some pods request in sum.
+/// The total requests of a group of pods.
 #[derive(Clone, Debug, Default)]
 pub struct Load<'a> {
     pods: i128,
@@ -17,12 +17,12 @@ pub struct Load<'a> {
 }
 
 impl<'a> Load<'a> {
-    /// What one pod requests.
+    /// Returns the load of one pod.
     pub fn of(pod: &Incoming<'a>) -> Self {
         Self { pods: 1, requests: resources_fit::pod_requests(pod.spec, None) }
     }
 
-    /// Adds this load so many times.
+    /// Adds `other` to this load `times` times.
     pub fn add(&mut self, other: &Self, times: usize) {
         for _ in 0..times {
             resources_fit::add(&mut self.requests, &other.requests);
@@ -30,11 +30,11 @@ impl<'a> Load<'a> {
         }
     }
 
-    /// How much must be left of each resource, `None` being places for pods; nothing is enough
-    /// where an amount cannot be told.
+    /// Returns the free capacity needed for each resource. The resource `None` is pod slots. An
+    /// amount of `None` is unknown, and no capacity satisfies it.
     fn wanted(&self) -> impl Iterator<Item = (Option<&'a str>, Option<i128>)> {
         let requests = self.requests.iter().map(|(name, wanted)| {
-            // Who wants nothing finds that anywhere, however much too much is taken.
+            // A zero request fits even on an overcommitted node.
             let wanted = wanted.map(|wanted| if wanted > 0 { wanted } else { i128::MIN });
             (Some(*name), wanted)
         });
@@ -42,12 +42,11 @@ impl<'a> Load<'a> {
     }
 }
 
-/// For each resource, `None` being places for pods: what is left of it on each node, the least
-/// first.
+/// For each resource (`None` is pod slots), the nodes in ascending order of free capacity.
 pub(super) type NodesByFreeCapacity = HashMap<Option<String>, Rc<BTreeSet<(Option<i128>, NodeId)>>>;
 
 impl NodeState<'_> {
-    /// What is left of a resource, or of places for pods; `None` where that cannot be told.
+    /// Returns the free capacity of a resource (`None` is pod slots), or `None` if it is unknown.
     pub(super) fn left(&self, resource: Option<&str>) -> Option<i128> {
         let Some(name) = resource else {
             return self
@@ -63,12 +62,12 @@ impl NodeState<'_> {
     }
 }
 
-/// So many nodes are tried first.
+/// Number of nodes that the fast path of [`Placement::keeps_room_for`] tries.
 const LIKELY: usize = 8;
 
 impl Placement<'_> {
-    /// Whether each of these nodes has room for all of the load, beside what is there; false where
-    /// that cannot be told.
+    /// Returns whether each of these nodes has enough free capacity for the whole load. Returns
+    /// false if that is unknown.
     pub fn have_room_for(&self, nodes: &NodeSet, load: &Load<'_>) -> bool {
         load.wanted().all(|(resource, wanted)| {
             let Some(wanted) = wanted else { return nodes.is_empty() };
@@ -83,7 +82,7 @@ impl Placement<'_> {
         })
     }
 
-    /// Whether a node has no room for one pod any more once another one is there.
+    /// Returns whether `pod` no longer fits on the node after the load `there` is added to it.
     pub fn closes(&self, node: NodeId, there: &Load<'_>, pod: &Load<'_>) -> bool {
         let state = self.node(node);
         pod.wanted().any(|(resource, wanted)| {
@@ -97,11 +96,14 @@ impl Placement<'_> {
         })
     }
 
-    /// Whether a node in one of these domains, each of which takes the pod now, still has room for
-    /// it wherever all of the others go first, `closed` domains being closed to it by then.
+    /// Returns true if the pod is guaranteed to still fit in one of `domains`, wherever `others`
+    /// are scheduled first and even if any `closed` of the domains become unavailable. The pod must
+    /// fit every domain now.
     ///
-    /// To keep it off a node takes at least some share of what the others request of one resource,
-    /// and of each resource they have one whole: shares that add up to more cannot be had.
+    /// This is a pigeonhole argument. To keep the pod off a node, the other pods must spend at
+    /// least some fraction of their total request for one resource there. They have only 100% of
+    /// each resource to spend. If the cheapest fractions of all nodes add up to more than that,
+    /// they cannot fill every node. A result of false proves nothing.
     pub fn keeps_room_for(
         &self,
         pod: &Load<'_>,
@@ -109,6 +111,7 @@ impl Placement<'_> {
         closed: usize,
         others: &Load<'_>,
     ) -> bool {
+        // Fixed-point representation of 100%.
         const WHOLE: i128 = 1 << 20;
         let requested = |resource: Option<&str>| match resource {
             None => Some(others.pods),
@@ -129,7 +132,7 @@ impl Placement<'_> {
                 return false;
             }
         }
-        // Most often one node has room for all, and that with the most places is one.
+        // Fast path: usually one of the nodes with the most free pod slots fits all the pods.
         let has_room = |node: NodeId| {
             asked.iter().all(|(resource, wanted, requested)| {
                 let enough = wanted
@@ -172,19 +175,19 @@ impl Placement<'_> {
                 None => shares[domain] = i128::MAX,
                 Some(share) => shares[domain] = shares[domain].saturating_add(share),
             }
-            // Further nodes only add to it.
+            // The remaining nodes can only increase the sum.
             if closed == 0 && shares[domain] > wholes(asked.len()) {
                 return true;
             }
         }
-        // Those that would be hardest to fill are the ones that are closed.
+        // Assume the worst case, in which the domains that are hardest to fill become unavailable.
         shares.sort_unstable();
         shares.truncate(domains.len().saturating_sub(closed));
         let all = shares.into_iter().fold(0, i128::saturating_add);
         all > wholes(scarce.len())
     }
 
-    /// What was left of a resource on each node at first.
+    /// Returns the nodes sorted by their free capacity in the initial placement.
     fn nodes_by_free_capacity(
         &self,
         resource: Option<&str>,
@@ -255,8 +258,8 @@ mod tests {
         assert!(room(&placement, &[], &incoming(&odd), 1));
     }
 
-    /// Whether others, each somewhere or nowhere, can leave no room for a pod: cpu and memory of
-    /// each, tried in all ways.
+    /// Checks by brute force whether some placement of any subset of `others` leaves no room for
+    /// `pod`. Amounts are CPU and memory.
     fn can_be_kept_out(left: &mut [[i64; 2]], pod: [i64; 2], others: &[[i64; 2]]) -> bool {
         let fits = |left: &[i64; 2], pod: [i64; 2]| left[0] >= pod[0] && left[1] >= pod[1];
         if !left.iter().any(|left| fits(left, pod)) {
@@ -304,7 +307,8 @@ mod tests {
             let keeps = placement.keeps_room_for(&Load::of(&incoming(&asked)), std::slice::from_ref(&free), 0, &all);
             let kept_out = can_be_kept_out(&mut nodes.clone(), pod, &others);
             prop_assert!(!(keeps && kept_out));
-            // It errs on one side alone, and seldom with nothing else about.
+            // The check is conservative, but must succeed if the pod fits and there are no other
+            // pods.
             prop_assert!(keeps || !others.is_empty() || free.is_empty());
         }
     }

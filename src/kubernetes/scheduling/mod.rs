@@ -1,5 +1,21 @@
-//! Where a pod may land: the scheduler's filters, one file each (`pkg/scheduler/framework/plugins`,
-//! in the order of `pkg/scheduler/apis/config/v1/default_plugins.go`).
+//! A model of kube-scheduler that decides which nodes a pod fits.
+//!
+//! Each filter plugin has its own file (`pkg/scheduler/framework/plugins`), and they run in the
+//! order of `pkg/scheduler/apis/config/v1/default_plugins.go`. A [`Placement`] records which pods
+//! are on which nodes. [`decide_all`] and its variants run the filters against it and give a
+//! [`Decision`] for each node. [`Preferences`] scores the nodes that pass.
+//!
+//! A simulation schedules the same pods against many similar placements, so filters fall into two
+//! groups:
+//!
+//! - Node-local filters, such as taints, node affinity, ports and resources, read only one node and
+//!   its pods. Their results are cached for the initial placement and shared between pods with the
+//!   same requirements. Only nodes that have changed are evaluated again.
+//! - Cross-node filters (volumes, topology spread, inter-pod affinity and dynamic resources)
+//!   implement `Filter`. They are rebuilt for each query, and run only on the nodes they can
+//!   affect.
+//!
+//! Results group nodes into [`NodeSet`] bitsets, because most nodes get the same decision.
 
 mod declared_features;
 mod dynamic_resources;
@@ -59,18 +75,18 @@ pub use self::topology_spread::{SpreadCounts, broken_spreads, spread_counts};
 pub use self::volume_limits::{driver, drivers};
 pub use self::volumes::{SingleNode, single_node, storage_unread};
 
-/// What the filters say about a pod on a node.
+/// The result of the scheduler's filters for one pod and node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Decision {
     /// Every filter passes.
     Fits,
-    /// A filter refuses, for certain.
+    /// A filter certainly rejects the node.
     Refused(Refusal),
-    /// No filter refuses for certain, but something was not read or is not modelled.
+    /// No filter certainly rejects the node, but something was not read or is not modeled.
     Unknown(Undecided),
 }
 
-/// The first refusal, else the first unknown, else it fits. Nothing after a refusal is evaluated.
+/// Returns the first rejection, or else the first unknown, or else `Fits`. Stops at a rejection.
 fn first(decisions: impl Iterator<Item = Decision>) -> Decision {
     let mut result = Decision::Fits;
     for decision in decisions {
@@ -83,8 +99,8 @@ fn first(decisions: impl Iterator<Item = Decision>) -> Decision {
     result
 }
 
-/// Whether a pod has volumes or devices that keep it to some nodes, or others from them; or is
-/// placed only with others.
+/// Returns whether a pod has volumes or devices that constrain its placement or that of other pods,
+/// or is gang-scheduled.
 pub fn wants_more_than_room(spec: &PodSpec) -> bool {
     let harmless = |volume: &Volume| {
         let plain = Volume {
@@ -99,7 +115,8 @@ pub fn wants_more_than_room(spec: &PodSpec) -> bool {
     !spec.volumes.iter().all(harmless) || !spec.resource_claims.is_empty() || grouped(spec)
 }
 
-/// Whether it matters to a pod where other pods are, but for the room that they take.
+/// Returns whether a pod has required affinity, anti-affinity or spread constraints, which make its
+/// placement depend on other pods beyond the capacity they use.
 pub fn minds_others(spec: &PodSpec) -> bool {
     let hard =
         |constraint: &TopologySpreadConstraint| constraint.when_unsatisfiable == "DoNotSchedule";
@@ -108,8 +125,7 @@ pub fn minds_others(spec: &PodSpec) -> bool {
         || spec.topology_spread_constraints.iter().any(hard)
 }
 
-/// The node empty and not cordoned, without the taints of a passing condition
-/// (`node.kubernetes.io/…`).
+/// Returns a copy of the node without its cordon and its transient `node.kubernetes.io/*` taints.
 fn lasting(node: &Node) -> Node {
     let mut lasting = Node { spec: node.spec.clone(), ..Node::default() };
     lasting.metadata.name.clone_from(&node.metadata.name);
@@ -121,8 +137,8 @@ fn lasting(node: &Node) -> Node {
     lasting
 }
 
-/// Whether a node could take such a pod if it were empty and not cordoned: its taints, and what the
-/// pod says of its node, decide. Taints of a passing condition do not count.
+/// Decides whether a node could run the pod if it were empty and uncordoned, from its taints and
+/// the pod's node constraints. Transient condition taints are ignored.
 pub fn suits(snapshot: &Snapshot, node: &Node, choice: &NodeChoice) -> Decision {
     if let Err(unread) = snapshot.nodes.all() {
         return Decision::Unknown(Undecided::without(unread));
@@ -138,7 +154,7 @@ pub fn suits(snapshot: &Snapshot, node: &Node, choice: &NodeChoice) -> Decision 
     first(filters.iter().map(|filter| filter()))
 }
 
-/// The lasting taint by which a node refuses such a pod.
+/// Returns the permanent taint that keeps such a pod off the node.
 pub fn repelling(snapshot: &Snapshot, node: &Node, choice: &NodeChoice) -> Option<Taint> {
     let node = lasting(node);
     let state = NodeState::new(&node);
@@ -148,17 +164,16 @@ pub fn repelling(snapshot: &Snapshot, node: &Node, choice: &NodeChoice) -> Optio
     refuses.then(|| taint.clone())
 }
 
-/// Pods that differ in what these filters read, of which the decisions are kept.
+/// Maximum number of entries in a cache that is keyed by pod requirements.
 const KEPT: usize = 4096;
 
-/// How much of each resource a pod asks for.
+/// A pod's requests by resource name.
 type Requests = BTreeMap<String, Option<i128>>;
 
-/// What the filters say of all nodes: those of which they say the same, in one set.
+/// Nodes grouped by their filter result.
 pub type Decisions = BTreeMap<Decision, NodeSet>;
 
-/// Where a pod may land: one decision per node, in the order of [`Placement::nodes`]; as
-/// [`decide_all`].
+/// Like [`decide_all`], but returns one decision per node, in the order of [`Placement::nodes`].
 pub fn decide(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec<Decision> {
     let mut decisions = vec![Decision::Fits; placement.size()];
     for (decision, nodes) in decide_all(placement, incoming) {
@@ -169,15 +184,15 @@ pub fn decide(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec<Decisio
     decisions
 }
 
-/// Where a pod may land.
+/// Runs the filters for a pod on every node.
 ///
-/// The first refusing filter in the scheduler's order gives the words. A certain refusal beats what
-/// is unknown. Gates are not looked at: a gated pod is decided as if it had none ([`gated`]).
+/// The first rejecting filter, in scheduler order, provides the message. A certain rejection takes
+/// precedence over an unknown result. Scheduling gates are ignored (see [`gated`]).
 pub fn decide_all(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Decisions {
     decide_all_of(placement, &Prepared::new(incoming))
 }
 
-/// The same of a pod that was read before.
+/// Like [`decide_all`], for a [`Prepared`] pod.
 pub fn decide_all_of(placement: &Placement<'_>, pod: &Prepared<'_>) -> Decisions {
     match decided_by_others(pod.incoming.spec) {
         Some(of_all) => Decisions::from([(of_all, NodeSet::first_of(placement.size()))]),
@@ -188,7 +203,7 @@ pub fn decide_all_of(placement: &Placement<'_>, pod: &Prepared<'_>) -> Decisions
     }
 }
 
-/// What [`decide_all`] says of the nodes that take a pod, or may.
+/// Like [`decide_all`], but cached, and returns only the nodes that fit or may fit.
 pub fn taking(placement: &Placement<'_>, pod: &Prepared<'_>) -> Rc<Decisions> {
     pod.said_of(placement, || match decided_by_others(pod.incoming.spec) {
         Some(of_all) => Decisions::from([(of_all, NodeSet::first_of(placement.size()))]),
@@ -196,8 +211,8 @@ pub fn taking(placement: &Placement<'_>, pod: &Prepared<'_>) -> Rc<Decisions> {
     })
 }
 
-/// What the default scheduler's filters say of the nodes that pass a pod, or may, whoever schedules
-/// it. One pod is asked this or [`taking`].
+/// Returns the nodes that pass or may pass the default filters, regardless of the pod's scheduler.
+/// This shares its cache with [`taking`], so call only one of the two for a given pod.
 pub fn fitting(placement: &Placement<'_>, pod: &Prepared<'_>) -> Rc<Decisions> {
     pod.said_of(placement, || passing(placement, pod))
 }
@@ -206,14 +221,14 @@ fn passing(placement: &Placement<'_>, pod: &Prepared<'_>) -> Decisions {
     Filters::new(placement, pod).map_or_else(|_| Decisions::new(), |filters| filters.on_all(false))
 }
 
-/// Whether each node decides alone about a pod: its volumes, and the pods on other nodes, do not
-/// matter.
+/// Returns whether only node-local filters apply, so that volumes and pods on other nodes do not
+/// affect this pod.
 pub fn nodes_decide_alone(placement: &Placement<'_>, pod: &Prepared<'_>) -> bool {
     decided_by_others(pod.incoming.spec).is_none()
         && Filters::new(placement, pod).is_ok_and(|filters| filters.concerned().is_empty())
 }
 
-/// Those of the nodes that lack room for a pod, and would have it without the pods there.
+/// Returns the nodes in `nodes` that lack capacity for the pod only because of the pods on them.
 pub fn full(placement: &Placement<'_>, pod: &Prepared<'_>, nodes: &NodeSet) -> NodeSet {
     let classes = placement.snapshot.device_classes.seen();
     let is_full = |node: &NodeId| {
@@ -223,8 +238,8 @@ pub fn full(placement: &Placement<'_>, pod: &Prepared<'_>, nodes: &NodeSet) -> N
     nodes.iter().filter(is_full).collect()
 }
 
-/// Whether some node takes a pod, as [`decide_all`] says it; `or_may` counts those of which that is
-/// not known. Looks at no more nodes than it must.
+/// Returns whether [`decide_all`] would find a node for the pod, stopping at the first one. With
+/// `or_may`, unknown results count as fits.
 pub fn finds_place(placement: &Placement<'_>, incoming: &Incoming<'_>, or_may: bool) -> bool {
     let takes = |decision: &Decision| match decision {
         Decision::Fits => true,
@@ -247,7 +262,7 @@ pub fn finds_place(placement: &Placement<'_>, incoming: &Incoming<'_>, or_may: b
     open.chain(changed).any(|(alone, node)| takes(&filters.with_others(alone, node)))
 }
 
-/// Whether one node takes a pod, as [`decide_all`] says it.
+/// Like [`decide_all`], for a single node.
 pub fn decide_on(placement: &Placement<'_>, incoming: &Incoming<'_>, node: NodeId) -> Decision {
     if let Some(of_all) = decided_by_others(incoming.spec) {
         return of_all;
@@ -258,8 +273,8 @@ pub fn decide_on(placement: &Placement<'_>, incoming: &Incoming<'_>, node: NodeI
     }
 }
 
-/// What is said of every node where the scheduler does not decide for the pod alone, or another one
-/// does.
+/// Returns an unknown decision for all nodes if the pod is gang-scheduled or uses another
+/// scheduler.
 fn decided_by_others(spec: &PodSpec) -> Option<Decision> {
     if let Some(scheduler) = other_scheduler(spec) {
         return Some(Decision::Unknown(format!("what scheduler {scheduler} decides").into()));
@@ -267,37 +282,37 @@ fn decided_by_others(spec: &PodSpec) -> Option<Decision> {
     grouped(spec).then(|| Decision::Unknown("when the scheduler places its group of pods".into()))
 }
 
-/// A filter, with what it looked up of a pod before. Unlike those of [`Filters::alone`] it is not
-/// cached, and so may read anything.
+/// A cross-node filter, with the state it precomputed for one pod. Unlike the filters in
+/// [`Filters::alone`], its results are not cached, so it may read anything.
 trait Filter<'a> {
-    /// The nodes that it may not pass: it is asked of no other.
+    /// Returns the nodes that this filter might not pass. It is not run on any other node.
     fn concerned(&self, placement: &Placement<'_>) -> NodeSet;
 
-    /// What it says of a node.
+    /// Evaluates one node.
     fn filter(&self, node: &NodeState<'a>) -> Decision;
 
-    /// Optional, for speed: sets such that two nodes that are in the same ones get the same
-    /// decision. Only one of the two is then asked.
+    /// Optional optimization. Returns sets such that nodes with the same membership in all of them
+    /// get the same decision, so only one node per class is evaluated.
     fn telling_sets(&self, _: &Placement<'_>) -> Option<Vec<NodeSet>> {
         None
     }
 }
 
-/// The filters, with what they look up of a pod before they look at a node.
+/// All filters, with their PreFilter state for one pod.
 struct Filters<'f, 'a> {
     placement: &'f Placement<'a>,
     pod: &'f Prepared<'a>,
     all_pods: Result<(), NotRead>,
-    /// What is said of every node.
+    /// The PreFilter result, which applies to every node.
     before: Decision,
-    /// That the nodes were not read: pods name some.
+    /// The unknown decision to use if Nodes were not read, and are known only by name from pods.
     names_alone: Option<Decision>,
-    /// Those that look at more than the node, each with the nodes that it concerns.
+    /// Cross-node filters, each with the nodes that it affects.
     others: Vec<(NodeSet, Box<dyn Filter<'a> + 'f>)>,
 }
 
 impl<'f, 'a: 'f> Filters<'f, 'a> {
-    /// The decision on every node, where the scheduler looks at none.
+    /// Runs PreFilter. Returns the rejection as the error if it rules out every node.
     fn new(placement: &'f Placement<'a>, pod: &'f Prepared<'a>) -> Result<Self, Decision> {
         let incoming = &pod.incoming;
         let volumes = PodVolumes::new(placement, incoming);
@@ -322,20 +337,20 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
             pod,
             all_pods: placement.pods_known(),
             before,
-            // They look at labels, of which none was read.
+            // These filters need node labels, which are unavailable if Nodes were not read.
             others: if unread.is_none() { others.collect() } else { Vec::new() },
             names_alone: unread.map(|unread| Decision::Unknown(Undecided::without(unread))),
         })
     }
 
-    /// What all filters say of a node, by what those say that look at it alone.
+    /// Combines a node's node-local result with PreFilter and the cross-node filters.
     fn with_others(&self, alone: Decision, node: NodeId) -> Decision {
         let others = self.others.iter().filter(|(concerned, _)| concerned.contains(node));
         let others = others.map(|(_, filter)| filter.filter(self.placement.node(node)));
         first([self.before.clone(), alone].into_iter().chain(others))
     }
 
-    /// The nodes of which more is to be said than by those that look at them alone.
+    /// Returns the nodes whose decision may differ from their node-local result.
     fn concerned(&self) -> NodeSet {
         if self.before != Decision::Fits {
             return NodeSet::first_of(self.placement.size());
@@ -345,7 +360,7 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
         nodes
     }
 
-    /// What the filters say that look at the node and its pods alone.
+    /// Runs the node-local filters, which read only the node and its pods.
     fn alone(&self, node: &NodeState<'_>) -> Decision {
         let choice = &self.pod.choice;
         if let Some(unread) = &self.names_alone {
@@ -384,7 +399,8 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
         first(filters.iter().map(|filter| filter()))
     }
 
-    /// The same of all nodes as they were first, known from this pod or others like it.
+    /// Returns the node-local results for the initial placement. They are cached per pod, and
+    /// shared between pods with the same requirements.
     fn alone_at_first(&self) -> Rc<Decisions> {
         let first = &self.placement.first;
         let known =
@@ -405,7 +421,7 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
             }
             known
         };
-        // Ports are rare, and not among what is read.
+        // Host ports are rare and not part of the cache key, so such pods bypass the shared cache.
         let decisions = match self.pod.ports.is_empty() {
             true => {
                 let requests =
@@ -425,7 +441,7 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
         decisions
     }
 
-    /// The same of all nodes as they are.
+    /// Returns the node-local results for the current placement.
     fn alone_on_all(&self) -> Decisions {
         let mut decisions = (*self.alone_at_first()).clone();
         for (index, node) in &self.placement.changed {
@@ -434,8 +450,7 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
         decisions
     }
 
-    /// What all filters say of all nodes; those that refuse are left out unless `refusals` are
-    /// wanted.
+    /// Runs all filters on all nodes. Rejected nodes are omitted unless `refusals` is set.
     fn on_all(&self, refusals: bool) -> Decisions {
         let alone = match refusals {
             true => self.alone_on_all(),
@@ -475,7 +490,8 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
         decisions
     }
 
-    /// The sets that tell nodes apart for any of the filters, if each of them names its own.
+    /// Returns the sets that distinguish nodes for any cross-node filter, or `None` if one of the
+    /// filters provides none.
     fn telling_sets(&self) -> Option<Vec<NodeSet>> {
         let mut sets = Vec::new();
         for (concerned, filter) in &self.others {
@@ -528,7 +544,7 @@ mod tests {
         }
     }
 
-    /// A pod with a random label, hard spread constraints and required terms.
+    /// Generates a pod with a random label, hard spread constraints and required affinity terms.
     fn any_pod(chance: &mut fastrand::Rng) -> String {
         let app = chance.char('a'..='b');
         let [spread, apart, near] = [2, 1, chance.usize(..4) / 3].map(|most| {
@@ -542,7 +558,7 @@ mod tests {
         )
     }
 
-    /// Reads as a spread constraint, and as an affinity term.
+    /// Generates YAML that parses both as a spread constraint and as an affinity term.
     fn any_term(chance: &mut fastrand::Rng) -> String {
         let (key, app) = (["host", "zone"][chance.usize(..2)], chance.char('a'..='b'));
         let unknown = ["", ", namespaceSelector: {matchLabels: {a: b}}"][chance.usize(..6) / 5];
@@ -607,7 +623,7 @@ mod tests {
         let claim = "{spec: {resourceClaims: [{name: r}], nodeSelector: {host: a}, containers: \
             [{name: c, resources: {requests: {cpu: 2}}}]}}";
         assert_eq!(said(&snapshot, claim), ["Insufficient cpu", "node(s) were unschedulable"]);
-        // What is refused before any node is looked at is refused of all.
+        // A PreFilter rejection applies to every node.
         let claim = claim.replace("{name: r}", "{name: r, resourceClaimName: x}");
         assert_eq!(said(&snapshot, &claim), ["could not find ResourceClaim \"d/x\""; 2]);
         assert_eq!(

@@ -1,11 +1,11 @@
-//! Node selectors and required node affinity
+//! The NodeAffinity filter: `nodeSelector` and required node affinity
 //! (`pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go`).
 
 use super::{Decision, NodeChoice, NodeState, Plugin};
 
 const PLUGIN: Plugin = Plugin::new("NodeAffinity");
 
-/// Both the node selector and the required node affinity must match.
+/// Rejects a node unless both the node selector and the required node affinity match it.
 pub(super) fn filter(node: &NodeState<'_>, choice: &NodeChoice) -> Decision {
     if choice.matches(node.node) {
         Decision::Fits

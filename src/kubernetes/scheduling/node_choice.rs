@@ -1,25 +1,24 @@
-//! What a pod says of the node that it wants.
+//! The parts of a pod spec that restrict which nodes it can use.
 
 use super::declared_features;
 use crate::cluster::objects::{Node, NodeSelector, PodSpec, StringMap, Toleration};
 use crate::cluster::shared::Shared;
 use crate::kubernetes::selectors::{all_equal, matches_node};
 
-/// The node, labels, affinity and tolerations that a pod names. The filters that look at a node
-/// alone get nothing else of its spec: what they say is the same for all pods that name the same,
-/// and is worked out once.
+/// A pod's node name, node selector, required node affinity and tolerations. The filters that check
+/// a node's own properties see only this, so their results can be cached with it as the key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct NodeChoice {
     pub(super) name: Option<String>,
     labels: Shared<StringMap>,
     affinity: Option<NodeSelector>,
     pub(super) tolerations: Shared<Vec<Toleration>>,
-    /// What its kubelet must be able to do.
+    /// The kubelet feature that the pod needs.
     pub(super) feature: Option<&'static str>,
 }
 
 impl NodeChoice {
-    /// Of a pod, or of the pods of a template.
+    /// Extracts the node constraints from a pod or template spec.
     pub fn of(spec: &PodSpec) -> Self {
         let affinity = &spec.affinity.node_affinity;
         Self {
@@ -31,7 +30,7 @@ impl NodeChoice {
         }
     }
 
-    /// Whether its node selector and its required node affinity both match a node
+    /// Returns whether both the node selector and the required node affinity match a node
     /// (`k8s.io/component-helpers/scheduling/corev1/nodeaffinity/nodeaffinity.go`,
     /// GetRequiredNodeAffinity).
     pub(super) fn matches(&self, node: &Node) -> bool {

@@ -1,10 +1,10 @@
-//! A node asked for by name (`pkg/scheduler/framework/plugins/nodename/node_name.go`).
+//! The NodeName filter (`pkg/scheduler/framework/plugins/nodename/node_name.go`).
 
 use super::{Decision, NodeChoice, NodeState, Plugin};
 
 const PLUGIN: Plugin = Plugin::new("NodeName");
 
-/// Where the spec names a node, it is the only one.
+/// Rejects every node except the one in `spec.nodeName`, if that is set.
 pub(super) fn filter(node: &NodeState<'_>, choice: &NodeChoice) -> Decision {
     match choice.name.as_deref() {
         Some(name) if !name.is_empty() && name != node.name() => {

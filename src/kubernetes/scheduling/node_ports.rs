@@ -1,6 +1,6 @@
-//! Declared host ports (`pkg/scheduler/framework/plugins/nodeports/node_ports.go`,
-//! `pkg/scheduler/util/utils.go` GetHostPorts, `k8s.io/kube-scheduler/framework/types.go`
-//! HostPortInfo).
+//! The NodePorts filter, which checks declared host ports
+//! (`pkg/scheduler/framework/plugins/nodeports/node_ports.go`, `pkg/scheduler/util/utils.go`
+//! GetHostPorts, `k8s.io/kube-scheduler/framework/types.go` HostPortInfo).
 
 use super::{Decision, NodeState, Plugin};
 use crate::cluster::objects::{Container, PodSpec};
@@ -10,22 +10,22 @@ const PLUGIN: Plugin = Plugin::new("NodePorts");
 /// A host port as the scheduler sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct HostPort<'a> {
-    /// Container that declares it.
+    /// Name of the container that declares the port.
     pub container: &'a str,
-    /// Address; `0.0.0.0` means all, but `::` is an address like any other.
+    /// Host IP. Only `0.0.0.0` is a wildcard. The scheduler treats `::` as an ordinary address.
     pub address: &'a str,
     pub protocol: &'a str,
     pub port: i64,
 }
 
-/// The containers that run as long as the pod does: restartable init containers, and containers.
+/// Returns the containers that run for the pod's lifetime: sidecars and regular containers.
 pub(crate) fn lasting(spec: &PodSpec) -> impl Iterator<Item = &Container> {
     let sidecars = spec.init_containers.iter().filter(|container| container.restartable());
     sidecars.chain(&spec.containers)
 }
 
-/// The host ports that a pod declares. With `hostNetwork` every container port is one, by
-/// defaulting (`pkg/apis/core/v1/defaults.go`, defaultHostNetworkPorts).
+/// Returns a pod's declared host ports. With `hostNetwork`, every container port defaults to a host
+/// port (`pkg/apis/core/v1/defaults.go`, defaultHostNetworkPorts).
 pub(crate) fn declared(spec: &PodSpec) -> Vec<HostPort<'_>> {
     let ports = lasting(spec)
         .flat_map(|container| container.ports.iter().map(move |port| (container, port)));
@@ -49,7 +49,7 @@ fn conflict(a: &HostPort<'_>, b: &HostPort<'_>) -> bool {
     a.port == b.port && a.protocol == b.protocol && overlap
 }
 
-/// No wanted port may be held by a pod on the node; a terminating pod still holds its ports.
+/// Rejects a node on which a requested port is in use. Terminating pods still hold their ports.
 pub(super) fn filter(node: &NodeState<'_>, wanted: &[HostPort<'_>]) -> Decision {
     let mut held = node.claims().flat_map(|claims| &claims.ports);
     if !wanted.is_empty() && held.any(|held| wanted.iter().any(|wanted| conflict(wanted, held))) {

@@ -1,41 +1,37 @@
-//! Sets of nodes.
+//! A bitset of nodes.
 
 use crate::cluster::ids::NodeId;
-/// Nodes of a placement, by their indexes. In a large cluster most nodes are alike to a pod, and to
-/// name each of them for each pod takes longer than all else.
+/// A set of nodes in a placement, stored as a bitset. In a large cluster most nodes get the same
+/// result for a pod, and listing them individually would dominate the run time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeSet {
-    /// A bit for each node; the last word has one, so that equal sets look the same.
+    /// One bit per node. The last word is never zero, so that equal sets compare equal.
     words: Vec<u64>,
 }
 
 const BITS: usize = u64::BITS as usize;
 
 impl NodeSet {
-    /// The first so many nodes.
+    /// Returns the set of the first `count` nodes.
     pub fn first_of(count: usize) -> Self {
         let mut words = vec![u64::MAX; count / BITS];
         words.extend((!count.is_multiple_of(BITS)).then(|| (1 << (count % BITS)) - 1));
         Self { words }
     }
 
-    /// Whether no node is in it.
     pub fn is_empty(&self) -> bool {
         self.words.is_empty()
     }
 
-    /// How many nodes are in it.
     pub fn len(&self) -> usize {
         self.words.iter().map(|word| word.count_ones() as usize).sum()
     }
 
-    /// Whether a node is in it.
     pub fn contains(&self, node: NodeId) -> bool {
         let node = usize::from(node);
         self.words.get(node / BITS).is_some_and(|word| word >> (node % BITS) & 1 == 1)
     }
 
-    /// Puts a node in.
     pub fn insert(&mut self, node: NodeId) {
         let node = usize::from(node);
         if self.words.len() <= node / BITS {
@@ -44,7 +40,6 @@ impl NodeSet {
         self.words[node / BITS] |= 1 << (node % BITS);
     }
 
-    /// Takes a node out.
     pub fn remove(&mut self, node: NodeId) {
         let node = usize::from(node);
         if let Some(word) = self.words.get_mut(node / BITS) {
@@ -53,12 +48,12 @@ impl NodeSet {
         self.trim();
     }
 
-    /// The nodes in order.
+    /// Iterates over the nodes in ascending order.
     pub fn iter(&self) -> Nodes<'_> {
         Nodes { words: &self.words, index: 0, word: self.words.first().copied().unwrap_or(0) }
     }
 
-    /// Puts the nodes of another set in.
+    /// Adds all nodes of another set.
     pub fn add(&mut self, other: &Self) {
         if self.words.len() < other.words.len() {
             self.words.resize(other.words.len(), 0);
@@ -68,13 +63,13 @@ impl NodeSet {
         }
     }
 
-    /// Takes the nodes of another set out.
+    /// Removes all nodes of another set.
     pub fn subtract(&mut self, other: &Self) {
         self.words.iter_mut().zip(&other.words).for_each(|(word, other)| *word &= !other);
         self.trim();
     }
 
-    /// Those that are not in another set, and those that are.
+    /// Returns the difference and the intersection with another set, in that order.
     pub fn split(&self, other: &Self) -> (Self, Self) {
         let (mut without, mut with) = (self.clone(), self.clone());
         with.words.truncate(other.words.len());
@@ -87,7 +82,7 @@ impl NodeSet {
         (without, with)
     }
 
-    /// Those that are in another set as one of them is, or as little.
+    /// Keeps the nodes whose membership in `other` is the same as that of `node`.
     pub fn as_in(mut self, node: NodeId, other: &Self) -> Self {
         if other.contains(node) {
             self.words.truncate(other.words.len());
@@ -106,17 +101,17 @@ impl NodeSet {
     }
 }
 
-/// The nodes of a set that are still to come.
+/// An iterator over a [`NodeSet`].
 #[derive(Clone, Debug)]
 pub struct Nodes<'s> {
     words: &'s [u64],
     index: usize,
-    /// What is left of the word with this index.
+    /// The unvisited bits of the word at `index`.
     word: u64,
 }
 
 impl Nodes<'_> {
-    /// Goes on to the next word; false at the end.
+    /// Advances to the next word. Returns false at the end.
     fn turn(&mut self) -> bool {
         self.index += 1;
         self.word = self.words.get(self.index).copied().unwrap_or(0);
@@ -138,7 +133,7 @@ impl Iterator for Nodes<'_> {
         Some(NodeId::from(self.index * BITS + bit))
     }
 
-    /// Passes over whole words.
+    /// Skips whole words at a time.
     fn nth(&mut self, mut count: usize) -> Option<NodeId> {
         while count >= self.word.count_ones() as usize {
             count -= self.word.count_ones() as usize;

@@ -1,4 +1,4 @@
-//! A node with the pods on it, and what these take.
+//! Per-node scheduling state: a node, its pods and the resources they use.
 
 use std::rc::Rc;
 
@@ -14,21 +14,20 @@ use super::node_ports::HostPort;
 use super::resources_fit::Amounts;
 use super::{node_ports, resources_fit, scores};
 
-/// A pod on a node, as the filters see it. Finished pods are none.
+/// The filters' view of a pod on a node. Finished pods are never occupants.
 #[derive(Clone, Copy, Debug)]
 pub struct Occupant<'a> {
     pub namespace: &'a str,
-    /// Pod name; empty for a replacement that has none yet.
+    /// Pod name, or empty for a replacement that has no name yet.
     pub name: &'a str,
     pub labels: &'a StringMap,
-    /// What it asks for.
     pub spec: &'a PodSpec,
-    /// A terminating pod holds room, ports and anti-affinity, but spread does not count it.
+    /// A terminating pod still counts for resources, ports and anti-affinity, but not for spread.
     pub terminating: bool,
 }
 
 impl<'a> Occupant<'a> {
-    /// A pod as it was read.
+    /// Creates the occupant for a pod in the snapshot.
     pub fn of(pod: &'a Pod) -> Self {
         Self {
             namespace: &pod.metadata.namespace,
@@ -40,23 +39,22 @@ impl<'a> Occupant<'a> {
     }
 }
 
-/// A pod to be placed: its owner's template, without a node.
+/// A pod to be scheduled, usually built from its owner's template.
 #[derive(Clone, Copy, Debug)]
 pub struct Incoming<'a> {
     pub namespace: &'a str,
     pub labels: &'a StringMap,
-    /// What it asks for.
     pub spec: &'a PodSpec,
 }
 
 impl<'a> Incoming<'a> {
-    /// A pod that is there, as if it were to be placed.
+    /// Treats an existing pod as if it had to be scheduled.
     pub fn of(pod: &'a Pod) -> Self {
         Self { namespace: &pod.metadata.namespace, labels: &pod.metadata.labels, spec: &pod.spec }
     }
 }
 
-/// What a pod takes of its node; computed once per pod.
+/// The resources and host ports that a pod uses on its node, computed once per pod.
 #[derive(Debug)]
 pub(super) struct Claims<'a> {
     pub(super) requests: Amounts<'a>,
@@ -72,11 +70,11 @@ impl<'a> Claims<'a> {
     }
 }
 
-/// Where in memory that is from which a pod's claims follow: pods that have it in common take the
-/// same.
+/// Cache key made of the addresses of the shared spec and status data that determine a pod's usage.
+/// Pods with the same key use the same resources.
 pub(super) type Ground = (*const PodSpec, [*const Vec<ContainerStatus>; 2], *const Vec<Condition>);
 
-/// What pods take that ask for the same, computed once.
+/// Cache of parsed pod usage and node allocatable, shared between identical objects.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Known<'a> {
     pub(super) claims: HashMap<Ground, Rc<Claims<'a>>>,
@@ -105,7 +103,7 @@ impl<'a> Known<'a> {
         )
     }
 
-    /// A node with the pods that are bound to it and not finished.
+    /// Builds the state of a node with its unfinished pods.
     pub(super) fn occupied(&mut self, snapshot: &'a Snapshot, node: &'a Node) -> NodeState<'a> {
         let pods = || snapshot.pods.seen_on(&node.metadata.name).filter(|pod| !pod.finished());
         let mut state = self.node(node);
@@ -121,22 +119,22 @@ impl<'a> Known<'a> {
 pub struct NodeState<'a> {
     pub(super) node: &'a Node,
     pub(super) cordoned: bool,
-    /// The pods that were on it when it was read, with what each takes there.
+    /// Pods that the snapshot has on this node, with their usage.
     pub(super) read: Vec<(&'a Pod, Rc<Claims<'a>>)>,
-    /// Those that came later, or have changed.
+    /// Pods that were bound or modified since.
     pub(super) newer: Vec<(Occupant<'a>, Rc<Claims<'a>>)>,
     pub(super) allocatable: Rc<Amounts<'a>>,
     pub(super) requested: Amounts<'a>,
-    /// Of each resource that is scored: how much is requested, and how much there is.
+    /// Requested and allocatable amounts of each scored resource.
     pub(super) scored: [(i64, i64); 2],
-    /// Whether one of the pods that were read has, or had, required anti-affinity.
+    /// Whether any snapshot pod on this node has, or had, required anti-affinity.
     pub(super) has_anti_affinity: bool,
-    /// Those of the newer pods that have it.
+    /// The pods in `newer` that have required anti-affinity.
     pub(super) newer_with_anti_affinity: Vec<Occupant<'a>>,
 }
 
 impl<'a> NodeState<'a> {
-    /// A node without pods, cordoned if its object says so.
+    /// Creates the state of an empty node, cordoned if `spec.unschedulable` is set.
     pub fn new(node: &'a Node) -> Self {
         Self::with(node, Rc::new(resources_fit::allocatable(&node.status.allocatable)))
     }
@@ -155,49 +153,47 @@ impl<'a> NodeState<'a> {
         }
     }
 
-    /// Notes what the scores are made of, once its pods have changed.
+    /// Recomputes the scoring inputs. Must be called after the node's pods change.
     pub(super) fn weigh(&mut self) {
         self.scored = scores::RESOURCES.map(|resource| self.usage(resource));
     }
 
-    /// The node.
     pub fn node(&self) -> &'a Node {
         self.node
     }
 
-    /// Its name.
     pub fn name(&self) -> &'a str {
         &self.node.metadata.name
     }
 
-    /// Whether it is cordoned, by its object or by [`NodeState::cordon`].
+    /// Returns whether the node is cordoned, in the snapshot or by [`NodeState::cordon`].
     pub fn cordoned(&self) -> bool {
         self.cordoned
     }
 
-    /// The pods on it.
+    /// Returns the pods on the node.
     pub fn occupants(&self) -> impl Iterator<Item = Occupant<'a>> {
         let newer = self.newer.iter().map(|(occupant, _)| *occupant);
         self.read.iter().map(|(pod, _)| Occupant::of(pod)).chain(newer)
     }
 
-    /// How many pods are on it.
+    /// Returns the number of pods on the node.
     pub(super) fn count(&self) -> i128 {
         i128::try_from(self.read.len() + self.newer.len()).unwrap_or(i128::MAX)
     }
 
-    /// What each of its pods takes.
+    /// Returns the usage of each pod on the node.
     pub(super) fn claims(&self) -> impl Iterator<Item = &Claims<'a>> {
         let newer = self.newer.iter().map(|(_, claims)| &**claims);
         self.read.iter().map(|(_, claims)| &**claims).chain(newer)
     }
 
-    /// Whether a pod is on it as it was read.
+    /// Returns whether a snapshot pod is still on the node, unmodified.
     pub(super) fn has(&self, pod: &Pod) -> bool {
         self.read.iter().any(|(there, _)| std::ptr::eq(*there, pod))
     }
 
-    /// Whether a pod on it uses a claim; a terminating one still does.
+    /// Returns whether a pod on the node uses a PVC. Terminating pods count.
     pub fn uses_claim(&self, namespace: &str, claim: &str) -> bool {
         let mut volumes = self
             .occupants()
@@ -208,14 +204,14 @@ impl<'a> NodeState<'a> {
         })
     }
 
-    /// What its pods request of a resource in sum: thousandths of `cpu`, whole units of the others;
-    /// `None` where a quantity does not parse.
+    /// Returns the pods' total request for a resource, in millicores for `cpu` and whole units
+    /// otherwise. Returns `None` if a quantity is invalid.
     pub fn requested(&self, resource: &str) -> Option<i128> {
         self.requested.get(resource).copied().unwrap_or(Some(0))
     }
 
-    /// How much of a resource its pods request, and how much there is; as the filters count, and 0
-    /// where that cannot be told.
+    /// Returns the requested and allocatable amounts of a resource, in the filters' units. Unknown
+    /// amounts are 0.
     pub fn usage(&self, resource: &str) -> (i64, i64) {
         let amount = |amounts: &Amounts<'_>| {
             amounts.get(resource).copied().flatten().and_then(|amount| i64::try_from(amount).ok())
@@ -223,7 +219,7 @@ impl<'a> NodeState<'a> {
         (amount(&self.requested).unwrap_or(0), amount(&self.allocatable).unwrap_or(0))
     }
 
-    /// Puts a pod on it.
+    /// Adds a pod to the node.
     pub fn add(&mut self, occupant: Occupant<'a>) {
         self.add_with(occupant, resources_fit::pod_requests(occupant.spec, None));
     }
@@ -241,14 +237,14 @@ impl<'a> NodeState<'a> {
         }
     }
 
-    /// Puts a pod on it as it runs there.
+    /// Adds a snapshot pod with its precomputed usage.
     pub(super) fn add_pod(&mut self, pod: &'a Pod, claims: Rc<Claims<'a>>) {
         resources_fit::add(&mut self.requested, &claims.requests);
         self.has_anti_affinity |= !anti_affinity(&pod.spec).is_empty();
         self.read.push((pod, claims));
     }
 
-    /// Puts pods of a later snapshot among those that were read.
+    /// Adds pods from a later snapshot to the node's snapshot pods.
     pub(super) fn join(&mut self, pods: Vec<&'a Pod>, known: &mut Known<'a>) {
         for pod in pods.into_iter().filter(|pod| !pod.finished()) {
             let claims = known.claims(pod);
@@ -258,10 +254,11 @@ impl<'a> NodeState<'a> {
         self.weigh();
     }
 
-    /// Takes a pod off it; `None` if it was not there.
+    /// Removes a pod and returns it, or `None` if it was not on the node.
     pub fn remove(&mut self, namespace: &str, name: &str) -> Option<Occupant<'a>> {
         let (removed, claims) = self.take(namespace, name)?;
         if !resources_fit::subtract(&mut self.requested, &claims.requests) {
+            // An unknown or saturated total cannot be decremented, so recompute it.
             let mut requested = Amounts::new();
             self.claims().for_each(|claims| resources_fit::add(&mut requested, &claims.requests));
             self.requested = requested;
@@ -288,7 +285,7 @@ impl<'a> NodeState<'a> {
         Some(self.newer.remove(index))
     }
 
-    /// Marks a pod as terminating; false if it was not there.
+    /// Marks a pod as terminating. Returns false if it is not on the node.
     pub fn set_terminating(&mut self, namespace: &str, name: &str) -> bool {
         let taken = self.take(namespace, name);
         let Some((occupant, claims)) = taken else { return false };
@@ -297,12 +294,11 @@ impl<'a> NodeState<'a> {
         true
     }
 
-    /// Cordons it.
     pub fn cordon(&mut self) {
         self.cordoned = true;
     }
 
-    /// Uncordons it; the taint of the cordon goes too.
+    /// Uncordons the node, which also removes the cordon taint.
     pub fn uncordon(&mut self) {
         self.cordoned = false;
     }

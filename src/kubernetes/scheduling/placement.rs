@@ -1,4 +1,8 @@
-//! Which pods are on which nodes.
+//! The assignment of pods to nodes, which a simulation clones and modifies.
+//!
+//! All clones share the initial state and its lazily built indexes. Each clone stores only the
+//! nodes that it changed, copy-on-write. A shared change log tells caches which nodes differ
+//! between two versions.
 
 use std::cell::{OnceCell, RefCell, RefMut};
 use std::collections::BTreeMap;
@@ -21,67 +25,64 @@ use super::node_state::{Claims, Known, NodeState, Occupant};
 use super::topology_spread::Eligibility;
 use super::{Decisions, KEPT, NodeSet, Requests, scores};
 
-/// The nodes of the placement that was made first, and what was looked up about them: most nodes of
-/// those cloned from it are the same.
+/// The initial node states and the indexes derived from them, shared by all clones of a placement.
 #[derive(Clone, Debug)]
 pub(super) struct First<'a> {
     pub(super) nodes: Vec<NodeState<'a>>,
-    /// The indexes of the nodes.
+    /// Node IDs by name.
     pub(super) by_name: HashMap<&'a str, NodeId>,
-    /// By which those are told that were cloned from it.
+    /// Identity token, compared by pointer to check that a cached result belongs to this state.
     pub(super) origin: Rc<()>,
     pub(super) anti_affinity: AntiAffinityIndex<'a>,
-    /// By the key of a label, the nodes with each value.
+    /// For each label key, the nodes with each value.
     pub(super) domains: RefCell<HashMap<String, Rc<HashMap<String, NodeSet>>>>,
-    /// The same the other way round.
+    /// For each label key, the domain number of each node.
     pub(super) numbered: RefCell<HashMap<String, Rc<scores::Domains>>>,
-    /// Nodes whose kubelet answers.
+    /// Nodes that are Ready.
     pub(super) ready: NodeSet,
-    /// The names of the others.
+    /// Names of nodes whose kubelet is unreachable.
     silent: HashSet<&'a str>,
-    /// Nodes that are cordoned by their objects.
+    /// Nodes that are cordoned in the snapshot.
     pub(super) cordoned: NodeSet,
-    /// Nodes with a taint that takes pods away.
+    /// Nodes with a `NoExecute` taint.
     pub(super) evicting: NodeSet,
     /// Nodes that are being deleted.
     pub(super) deleted: NodeSet,
-    /// Nodes with a taint that some pods would rather not have.
+    /// Nodes with a `PreferNoSchedule` taint.
     pub(super) unwanted: NodeSet,
-    /// By name of a CSI driver, the nodes on which it is registered.
+    /// For each CSI driver, the nodes on which it is registered.
     pub(super) drivers: OnceCell<HashMap<String, NodeSet>>,
     pub(super) decisions: RefCell<KnownDecisions>,
-    /// For each time they have changed, those that did.
+    /// The nodes changed by each call to [`Placement::follow`]. Its length is the generation.
     pub(super) renewed: Vec<NodeSet>,
     pub(super) known: Known<'a>,
     pub(super) nodes_by_free_capacity: RefCell<NodesByFreeCapacity>,
-    /// Whether the pods that were read are on them.
+    /// Whether the nodes start with the snapshot's pods, rather than empty.
     pub(super) occupied: bool,
     pub(super) read: RefCell<HashMap<String, ReadPods>>,
-    /// By what a pod requests, what it gets on each node for the room there; and how many times the
-    /// nodes had changed by then.
+    /// Each node's resource score by pod requests, with the generation at which it was computed.
     rooms: RefCell<KnownRooms>,
     pub(super) eligibility: RefCell<Eligibility>,
     pub(super) history: RefCell<History>,
 }
 
-/// What the nodes say of pods, by what is read of these; and how many times the nodes had changed
-/// by then.
+/// Node-local filter results by pod requirements, with the generation at which they were computed.
 type KnownDecisions = HashMap<(NodeChoice, Requests), (usize, Rc<Decisions>)>;
 
 type KnownRooms = HashMap<[i64; 2], (usize, Rc<Vec<i16>>)>;
 
-/// The pods that were read of a namespace.
+/// Index of one namespace's pods in the snapshot.
 #[derive(Clone, Debug)]
 pub(super) struct ReadPods {
-    /// The index of the first.
+    /// Snapshot index of the namespace's first pod.
     pub(super) first: usize,
     by_label: ByLabel,
-    /// For each the node that it stays on, if any.
+    /// Each pod's node, or `None` if it is unscheduled, finished or terminating.
     pub(super) nodes: Vec<Option<u32>>,
 }
 
 impl First<'_> {
-    /// The node that a pod stays on.
+    /// Returns a pod's node index, unless the pod is unscheduled, finished or terminating.
     pub(super) fn home(&self, pod: &Pod) -> Option<u32> {
         let node = *self.by_name.get(pod.node()?)?;
         u32::try_from(usize::from(node))
@@ -89,7 +90,7 @@ impl First<'_> {
             .filter(|_| !pod.finished() && !pod.metadata.terminating())
     }
 
-    /// The nodes that have changed since there had been so many changes.
+    /// Returns the nodes that changed since generation `seen`.
     pub(super) fn renewed_since(&self, seen: usize) -> NodeSet {
         let mut nodes = NodeSet::default();
         self.renewed[seen..].iter().for_each(|renewed| nodes.add(renewed));
@@ -97,21 +98,21 @@ impl First<'_> {
     }
 }
 
-/// So many changes are remembered.
+/// Maximum number of entries in the change log.
 const REMEMBERED: usize = 1 << 18;
 
-/// The changes of all placements that were cloned from the first one.
+/// The change log shared by all clones of a placement.
 #[derive(Clone, Debug, Default)]
 pub(super) struct History {
-    /// For each change the node, and the version that the placement had before. A change's own version
-    /// is its place among all, from 1.
+    /// For each change, the node and the placement's previous version. A change's own version is
+    /// its 1-based position among all changes.
     changes: Vec<(NodeId, usize)>,
-    /// How many came before these.
+    /// Number of earlier changes that were discarded.
     forgotten: usize,
 }
 
 impl History {
-    /// Notes a change; its version.
+    /// Records a change and returns its version.
     fn note(&mut self, node: NodeId, before: usize) -> usize {
         if self.changes.len() == REMEMBERED {
             self.forgotten += REMEMBERED;
@@ -121,8 +122,8 @@ impl History {
         self.forgotten + self.changes.len()
     }
 
-    /// The nodes that changed between two versions of one placement; `None` where the first is not in
-    /// its past, or forgotten.
+    /// Returns the nodes that changed between two versions, or `None` if `before` is not an
+    /// ancestor of `now` or was discarded.
     fn between(&self, before: usize, now: usize) -> Option<NodeSet> {
         let mut nodes = NodeSet::default();
         let mut at = now;
@@ -135,29 +136,28 @@ impl History {
     }
 }
 
-/// Which pods are on which nodes. Cheap to clone: what was not changed is shared.
+/// An assignment of pods to nodes. Cloning is cheap, because unchanged nodes are shared.
 #[derive(Clone, Debug)]
 pub struct Placement<'a> {
     pub(super) snapshot: &'a Snapshot,
     pub(super) first: Rc<First<'a>>,
-    /// Nodes that differ from how they were first.
+    /// Nodes that differ from the initial state.
     pub(super) changed: BTreeMap<NodeId, Rc<NodeState<'a>>>,
-    /// The same nodes.
+    /// The keys of `changed`, as a bitset.
     pub(super) differing: NodeSet,
-    /// The version of the last change: placements cloned from the same first one that have it in
-    /// common are the same.
+    /// Version of the last change. Placements with the same origin and version are equal.
     pub(super) version: usize,
-    /// By namespace, the changed nodes that have, or had, a newer pod of it.
+    /// For each namespace, the nodes that have or had a newly bound or modified pod from it.
     newer_in: HashMap<&'a str, NodeSet>,
-    /// Changed nodes with a newer pod that has required anti-affinity.
+    /// Nodes with a newly bound or modified pod that has required anti-affinity.
     with_anti_affinity: NodeSet,
-    /// Whether the scheduler may know tolerations that compare numbers.
+    /// Whether the scheduler may support numeric tolerations.
     pub(super) comparisons: bool,
-    /// By which it schedules.
+    /// The Kubernetes version whose scheduler is modeled.
     pub(super) release: Version,
 }
 
-/// Any node that no pod names, where the nodes were not read: there may be more.
+/// Placeholder for the nodes that no pod names, used when Nodes were not read.
 static UNNAMED: LazyLock<Node> = LazyLock::new(|| {
     let mut node = Node::default();
     "another node".clone_into(&mut node.metadata.name);
@@ -167,12 +167,12 @@ static UNNAMED: LazyLock<Node> = LazyLock::new(|| {
 });
 
 impl<'a> Placement<'a> {
-    /// The placement as read: the nodes, and the pods bound to them that are not finished.
+    /// Builds the placement of a snapshot's nodes and their unfinished pods.
     pub fn new(snapshot: &'a Snapshot) -> Self {
         Self::of(snapshot, true)
     }
 
-    /// The nodes as read, without any pod.
+    /// Builds a placement of a snapshot's nodes without any pods.
     pub fn vacant(snapshot: &'a Snapshot) -> Self {
         Self::of(snapshot, false)
     }
@@ -223,7 +223,7 @@ impl<'a> Placement<'a> {
         Self::as_first(snapshot, Rc::new(first))
     }
 
-    /// The placement that nothing has changed yet.
+    /// Creates an unmodified placement from an initial state.
     pub(super) fn as_first(snapshot: &'a Snapshot, first: Rc<First<'a>>) -> Self {
         let release = Version::of(snapshot);
         Self {
@@ -239,69 +239,69 @@ impl<'a> Placement<'a> {
         }
     }
 
-    /// What it is a placement of.
+    /// Returns the snapshot that the placement is based on.
     pub fn snapshot(&self) -> &'a Snapshot {
         self.snapshot
     }
 
-    /// How many nodes there are.
+    /// Returns the number of nodes.
     pub fn size(&self) -> usize {
         self.first.nodes.len()
     }
 
-    /// The ids of all nodes.
+    /// Returns the IDs of all nodes.
     pub fn ids(&self) -> impl Iterator<Item = NodeId> + Clone + use<> {
         NodeId::all(self.size())
     }
 
-    /// A node, by its id.
+    /// Returns a node's current state.
     pub fn node(&self, node: NodeId) -> &NodeState<'a> {
         self.change_of(node).unwrap_or(&self.first.nodes[node])
     }
 
-    /// A node, if it differs from how it was first.
+    /// Returns a node's state if it differs from the initial one.
     pub(super) fn change_of(&self, node: NodeId) -> Option<&NodeState<'a>> {
-        // Most do not.
+        // Most nodes are unchanged, so check the bitset before the map.
         let changed = self.differing.contains(node).then(|| self.changed.get(&node));
         changed.flatten().map(|changed| &**changed)
     }
 
-    /// The nodes, in the snapshot's order (by name).
+    /// Returns the nodes in snapshot order, which is by name.
     pub fn nodes(&self) -> impl Iterator<Item = &NodeState<'a>> {
         self.ids().map(|node| self.node(node))
     }
 
-    /// Nodes that are Ready.
+    /// Returns the nodes that are Ready.
     pub fn ready(&self) -> &NodeSet {
         &self.first.ready
     }
 
-    /// Whether the kubelets of all nodes answer.
+    /// Returns whether every node's kubelet is reachable.
     pub fn all_answer(&self) -> bool {
         self.first.silent.is_empty()
     }
 
-    /// Whether a node, by its name, is there and its kubelet does not answer.
+    /// Returns whether the named node exists and its kubelet is unreachable.
     pub fn is_silent(&self, node: &str) -> bool {
         self.first.silent.contains(node)
     }
 
-    /// Nodes that were cordoned when they were read.
+    /// Returns the nodes that are cordoned in the snapshot.
     pub fn cordoned_before(&self) -> &NodeSet {
         &self.first.cordoned
     }
 
-    /// Nodes with a `NoExecute` taint.
+    /// Returns the nodes with a `NoExecute` taint.
     pub fn evicting(&self) -> &NodeSet {
         &self.first.evicting
     }
 
-    /// Nodes that are being deleted.
+    /// Returns the nodes that are being deleted.
     pub fn deleted(&self) -> &NodeSet {
         &self.first.deleted
     }
 
-    /// Nodes on which a CSI driver is registered.
+    /// Returns the nodes on which a CSI driver is registered.
     pub fn with_driver(&self, driver: &str) -> NodeSet {
         let drivers = self.first.drivers.get_or_init(|| {
             let mut drivers: HashMap<String, NodeSet> = HashMap::default();
@@ -316,7 +316,7 @@ impl<'a> Placement<'a> {
         drivers.get(driver).cloned().unwrap_or_default()
     }
 
-    /// The nodes by the value of a label; those without it are left out.
+    /// Groups nodes by the value of a label, omitting those without it.
     pub fn domains(&self, key: &str) -> Rc<HashMap<String, NodeSet>> {
         let mut known = self.first.domains.borrow_mut();
         let domains = known.entry(key.to_owned()).or_insert_with(|| {
@@ -331,7 +331,7 @@ impl<'a> Placement<'a> {
         domains.clone()
     }
 
-    /// The number of each node's domain.
+    /// Returns each node's domain number for a topology key.
     pub(super) fn numbered(&self, key: &str) -> Rc<scores::Domains> {
         let mut known = self.first.numbered.borrow_mut();
         let numbered = known.entry(key.to_owned()).or_insert_with(|| {
@@ -346,7 +346,7 @@ impl<'a> Placement<'a> {
         numbered.clone()
     }
 
-    /// The nodes that have one of these labels, each a key and a value.
+    /// Returns the nodes that have any of these label key and value pairs.
     pub(super) fn in_domains<'l>(
         &self,
         labels: impl Iterator<Item = (&'l str, &'l str)>,
@@ -360,8 +360,7 @@ impl<'a> Placement<'a> {
         nodes
     }
 
-    /// The pods of a namespace that have a node and that one of the selectors matches, with the
-    /// index of the node.
+    /// Returns the scheduled pods in a namespace that match any of the selectors, with their nodes.
     pub(super) fn pods_in(
         &self,
         namespace: &str,
@@ -384,7 +383,8 @@ impl<'a> Placement<'a> {
         first.chain(self.newer_in(namespace).into_iter().filter(|(_, pod)| like(pod))).collect()
     }
 
-    /// The node of each pod of a namespace that stays on one and that the selector matches.
+    /// Returns the node of each matching pod in a namespace, excluding finished and terminating
+    /// pods.
     pub(super) fn nodes_of(&self, namespace: &str, selector: &LabelSelector) -> Vec<NodeId> {
         let mut nodes = Vec::new();
         if let Some(read) = self.read_in(namespace) {
@@ -406,7 +406,7 @@ impl<'a> Placement<'a> {
         nodes
     }
 
-    /// What a pod with these requests gets on each node, as it was first, for the room there.
+    /// Returns each node's resource score in the initial state, for a pod with these requests.
     pub(super) fn rooms(&self, requests: [i64; 2]) -> Rc<Vec<i16>> {
         let first = &self.first;
         let mut known = first.rooms.borrow_mut();
@@ -423,8 +423,8 @@ impl<'a> Placement<'a> {
         rooms.clone()
     }
 
-    /// The pods of a namespace that came later than the first ones, or have changed, with the index
-    /// of the node.
+    /// Returns a namespace's pods that were bound or modified since the initial state, with their
+    /// nodes.
     fn newer_in(&self, namespace: &str) -> Vec<(NodeId, Occupant<'a>)> {
         let nodes = match self.first.occupied {
             true => self.newer_in.get(namespace).cloned().unwrap_or_default(),
@@ -439,7 +439,7 @@ impl<'a> Placement<'a> {
         pods
     }
 
-    /// Those of them that have required anti-affinity.
+    /// Returns the newly bound or modified pods that have required anti-affinity.
     pub(super) fn newer_with_anti_affinity(
         &self,
     ) -> impl Iterator<Item = (&NodeState<'a>, Occupant<'a>)> {
@@ -452,18 +452,19 @@ impl<'a> Placement<'a> {
         })
     }
 
-    /// The pods that were read, where none was on a node at first: all came later.
+    /// Returns a node's snapshot pods if the placement started empty, since they were all added
+    /// later.
     fn added(&self, state: &NodeState<'a>) -> impl Iterator<Item = Occupant<'a>> {
         let read = if self.first.occupied { &[][..] } else { &state.read };
         read.iter().map(|(pod, _)| Occupant::of(pod))
     }
 
-    /// Whether a pod that was read is still on its node, as it was.
+    /// Returns whether a snapshot pod is still on its node, unmodified.
     pub(super) fn unmoved(&self, node: NodeId, pod: &Pod) -> bool {
         self.change_of(node).is_none_or(|state| state.has(pod))
     }
 
-    /// The pods that were read of a namespace; `None` where none was on a node at first.
+    /// Returns the index of a namespace's snapshot pods, or `None` if the placement started empty.
     fn read_in(&self, namespace: &str) -> Option<RefMut<'_, ReadPods>> {
         let read = || {
             let pods = self.snapshot.pods.seen_in(namespace);
@@ -481,23 +482,23 @@ impl<'a> Placement<'a> {
         self.first.occupied.then(known)
     }
 
-    /// The index of a node in [`Placement::nodes`].
+    /// Returns a node's index in [`Placement::nodes`].
     pub fn index(&self, node: &str) -> Option<NodeId> {
         self.first.by_name.get(node).copied()
     }
 
-    /// Whether all nodes are known.
+    /// Checks that all nodes were read.
     ///
     /// # Errors
-    /// What was not read.
+    /// Returns the reason if they were not.
     pub fn nodes_known(&self) -> Result<(), NotRead> {
         self.snapshot.nodes.all().map(|_| ())
     }
 
-    /// Whether all pods are known.
+    /// Checks that all pods were read.
     ///
     /// # Errors
-    /// What was not read.
+    /// Returns the reason if they were not.
     pub fn pods_known(&self) -> Result<(), NotRead> {
         self.snapshot.pods.all().map(|_| ())
     }
@@ -506,6 +507,7 @@ impl<'a> Placement<'a> {
         self.snapshot.pods.in_namespace(namespace).map(|_| ())
     }
 
+    /// Modifies a copy of a node's state, then updates the indexes and the version.
     pub(super) fn change<T>(
         &mut self,
         node: NodeId,
@@ -517,7 +519,7 @@ impl<'a> Placement<'a> {
         let state = Rc::make_mut(state);
         let result = change(state);
         state.weigh();
-        // A change adds at most one pod, at the end.
+        // A change appends at most one pod, so only the last can be new.
         if let Some((pod, _)) = state.newer.last() {
             self.newer_in.entry(pod.namespace).or_default().insert(node);
         }
@@ -531,23 +533,23 @@ impl<'a> Placement<'a> {
         Some(result)
     }
 
-    /// The nodes that changed since this placement had a version; `None` where that is not known, or
-    /// it never had it.
+    /// Returns the nodes that changed since `version`, or `None` if this placement never had that
+    /// version or the log no longer has it.
     pub(super) fn changed_since(&self, version: usize) -> Option<NodeSet> {
         self.first.history.borrow().between(version, self.version)
     }
 
-    /// Puts a pod on a node.
+    /// Binds a pod to a node.
     pub fn bind(&mut self, node: NodeId, occupant: Occupant<'a>) {
         self.change(node, |state| state.add(occupant));
     }
 
-    /// Puts a pod on a node without parsing its requests again.
+    /// Binds a pod to a node without parsing its requests again.
     pub fn bind_with(&mut self, node: NodeId, occupant: Occupant<'a>, load: &Load<'a>) {
         self.change(node, |state| state.add_with(occupant, load.requests.clone()));
     }
 
-    /// Puts the pods of a namespace on the nodes that they were read on.
+    /// Binds a namespace's pods to the nodes that they have in the snapshot.
     pub fn bind_all_of(&mut self, namespace: &str) {
         let snapshot = self.snapshot;
         for pod in snapshot.pods.seen_in(namespace).iter().filter(|pod| !pod.finished()) {
@@ -558,22 +560,21 @@ impl<'a> Placement<'a> {
         }
     }
 
-    /// Takes a pod off a node, as when its object is gone; `None` if it was not there.
+    /// Removes a deleted pod from a node. Returns `None` if it was not there.
     pub fn remove(&mut self, node: NodeId, namespace: &str, name: &str) -> Option<Occupant<'a>> {
         self.change(node, |state| state.remove(namespace, name)).flatten()
     }
 
-    /// Marks a pod as terminating, as when its eviction was accepted; false if it was not there.
+    /// Marks a pod as terminating, as after an accepted eviction. Returns false if it was not
+    /// there.
     pub fn terminate(&mut self, node: NodeId, namespace: &str, name: &str) -> bool {
         self.change(node, |state| state.set_terminating(namespace, name)).unwrap_or(false)
     }
 
-    /// Cordons a node.
     pub fn cordon(&mut self, node: NodeId) {
         self.change(node, NodeState::cordon);
     }
 
-    /// Uncordons a node.
     pub fn uncordon(&mut self, node: NodeId) {
         self.change(node, NodeState::uncordon);
     }

@@ -1,4 +1,4 @@
-//! A pod that is placed again and again, with what is known of it already.
+//! Per-pod caches for pods that are scheduled repeatedly against changing placements.
 
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
@@ -9,7 +9,7 @@ use super::resources_fit::Amounts;
 use super::{Decision, Decisions, Incoming, NodeChoice, NodeSet, NodeState, Placement};
 use crate::cluster::ids::NodeId;
 
-/// A pod to be placed, with what the filters read of it alone.
+/// A pod to be scheduled, with its parsed requirements and cached filter results.
 #[derive(Debug)]
 pub struct Prepared<'a> {
     pub(super) incoming: Incoming<'a>,
@@ -17,21 +17,20 @@ pub struct Prepared<'a> {
     pub(super) requests: Amounts<'a>,
     pub(super) ports: Vec<HostPort<'a>>,
     pub(super) alone: Rc<Alone>,
-    /// What all filters said last.
+    /// The most recent result of all filters.
     said: RefCell<Option<Said>>,
 }
 
-/// What the nodes alone said, to all pods of which those filters read the same.
+/// Node-local filter results, shared by pods with the same requirements.
 #[derive(Debug, Default)]
 pub(super) struct Alone {
-    /// At first, and of which placement.
+    /// Results for the initial state, with that state's identity token.
     pub(super) at_first: OnceCell<(Rc<()>, Rc<Decisions>)>,
-    /// Of the placements that were asked about last: the one before the drain, and one that goes on
-    /// from there.
+    /// Results for up to two recent placements: the one before the drain and one derived from it.
     latest: RefCell<Vec<Latest>>,
 }
 
-/// What all filters said of a placement.
+/// The cached result of all filters for one version of a placement.
 #[derive(Debug)]
 struct Said {
     origin: Rc<()>,
@@ -39,7 +38,7 @@ struct Said {
     decisions: Rc<Decisions>,
 }
 
-/// What the nodes alone said of a placement; refusals are left out.
+/// The cached node-local results for one version of a placement, without rejections.
 #[derive(Debug)]
 struct Latest {
     origin: Rc<()>,
@@ -48,12 +47,12 @@ struct Latest {
 }
 
 impl<'a> Prepared<'a> {
-    /// Reads what follows from the pod alone.
+    /// Parses a pod's scheduling requirements.
     pub fn new(incoming: &Incoming<'a>) -> Self {
         Self::with(incoming, &Load::of(incoming))
     }
 
-    /// The same of a pod whose load is known.
+    /// Like [`Prepared::new`], for a pod whose requests are already parsed.
     pub fn with(incoming: &Incoming<'a>, load: &Load<'a>) -> Self {
         Self {
             incoming: *incoming,
@@ -65,12 +64,12 @@ impl<'a> Prepared<'a> {
         }
     }
 
-    /// The same pod, asking for no room.
+    /// Prepares the pod as if it requested no resources.
     pub fn weightless(incoming: &Incoming<'a>) -> Self {
         Self { requests: Amounts::new(), ..Self::new(incoming) }
     }
 
-    /// The same pod, which has in common with one of the others what the nodes alone say.
+    /// Shares the node-local cache of the first pod in `others` that has the same requirements.
     pub fn among<'o>(self, others: impl Iterator<Item = &'o Self>) -> Self
     where
         'a: 'o,
@@ -80,14 +79,14 @@ impl<'a> Prepared<'a> {
         Self { alone: alone.unwrap_or_default(), ..self }
     }
 
-    /// Whether each node alone says the same to both pods. Ports are rare, and make a pod unlike
-    /// most.
+    /// Returns whether node-local filters give both pods the same results. Host ports are rare, so
+    /// pods that have any are simply treated as different.
     pub fn asks_the_same_of_a_node(&self, other: &Self) -> bool {
         let without_ports = self.ports.is_empty() && other.ports.is_empty();
         without_ports && self.requests == other.requests && self.choice == other.choice
     }
 
-    /// What `ask` says, unless that is known of this very placement.
+    /// Returns the cached result for this placement version, or computes it with `ask`.
     pub(super) fn said_of(
         &self,
         placement: &Placement<'_>,
@@ -109,8 +108,8 @@ impl<'a> Prepared<'a> {
         decisions
     }
 
-    /// What `ask` says of the nodes as they are, where only those are asked that have changed since
-    /// the last time; refusals are left out.
+    /// Returns the current node-local results without rejections, calling `ask` only for nodes that
+    /// changed since a cached version.
     pub(super) fn latest<'n>(
         &self,
         placement: &Placement<'n>,
@@ -120,7 +119,7 @@ impl<'a> Prepared<'a> {
         let origin = &placement.first.origin;
         let mut latest = self.alone.latest.borrow_mut();
         latest.retain(|known| Rc::ptr_eq(&known.origin, origin));
-        // The last one is the nearest, if this placement comes from it at all.
+        // The newest cached version is the closest, if it is an ancestor of this placement.
         let known = latest
             .iter()
             .enumerate()
@@ -155,7 +154,7 @@ impl<'a> Prepared<'a> {
     }
 }
 
-/// Puts a node to those of which the same is said.
+/// Moves a node to the group with this decision.
 pub(super) fn put(decisions: &mut Decisions, node: NodeId, decision: Decision) {
     if decisions.get(&decision).is_some_and(|nodes| nodes.contains(node)) {
         return;

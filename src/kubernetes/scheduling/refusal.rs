@@ -1,4 +1,4 @@
-//! Why a node does not take a pod.
+//! Reasons why a filter rejects a node or cannot decide.
 
 use std::fmt::{self, Display, Formatter};
 
@@ -6,34 +6,34 @@ use crate::cluster::snapshot::NotRead;
 
 use super::Decision;
 
-/// A filter of the scheduler: its file has it as a constant.
+/// A scheduler filter plugin. Each filter's file defines one as a constant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Plugin {
-    /// The name (`pkg/scheduler/framework/plugins/names/names.go`).
+    /// The upstream plugin name (`pkg/scheduler/framework/plugins/names/names.go`).
     name: &'static str,
-    /// Whether it looks at the pod's volumes.
+    /// Whether the plugin checks the pod's volumes.
     volumes: bool,
-    /// Whether the scheduler tries the pod again when another one goes, whatever was refused
+    /// Whether deleting a pod triggers a retry after any rejection by this plugin
     /// (`EventsToRegister`).
     pods: bool,
 }
 
-/// Why it cannot be told whether a node takes a pod.
+/// The reason why a filter cannot decide whether a pod fits.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Undecided {
-    /// In words.
+    /// Human-readable explanation.
     pub why: String,
-    /// The list that would tell it, if one was not read.
+    /// The unread list that would decide it, if any.
     pub missing: Option<NotRead>,
 }
 
 impl Undecided {
-    /// What hangs on a list that was not read.
+    /// Describes a question that depends on an unread list.
     pub(super) fn unread(what: impl Display, missing: &NotRead) -> Self {
         Self { why: format!("{what}: {missing}"), missing: Some(missing.clone()) }
     }
 
-    /// Everything hangs on a list that was not read.
+    /// Describes a decision that depends entirely on an unread list.
     pub(super) fn without(missing: NotRead) -> Self {
         Self { why: missing.to_string(), missing: Some(missing) }
     }
@@ -51,21 +51,21 @@ impl Display for Undecided {
     }
 }
 
-/// The words for a node whose pods have an anti-affinity to the pod.
+/// The scheduler's message when an existing pod's anti-affinity rejects the node.
 pub(super) const EXISTING_ANTI_AFFINITY: &str =
     "node(s) didn't satisfy existing pods anti-affinity rules";
 
-/// What a filter says against a node.
+/// A filter's rejection of a node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Refusal {
-    /// In the scheduler's own words.
+    /// The scheduler's message.
     pub words: String,
-    /// Whose filter it is.
+    /// The plugin that rejected the node.
     pub plugin: Plugin,
-    /// Whether it may end when pods leave the node: the filter says Unschedulable, not
+    /// Whether removing pods could resolve it: the status is Unschedulable rather than
     /// UnschedulableAndUnresolvable.
     pub resolvable: bool,
-    /// The resources that the node has too little of.
+    /// Names of the insufficient resources.
     pub lacks: Vec<String>,
 }
 
@@ -82,7 +82,7 @@ impl Plugin {
         Self { pods: true, ..self }
     }
 
-    /// It refuses for what pods on the node cannot change.
+    /// Rejects a node for a reason that removing pods cannot resolve.
     pub(super) fn refuses(self, words: impl Into<String>) -> Decision {
         Decision::Refused(Refusal {
             words: words.into(),
@@ -92,7 +92,7 @@ impl Plugin {
         })
     }
 
-    /// It refuses for the pods that are there.
+    /// Rejects a node for a reason that removing pods can resolve.
     pub(super) fn refuses_for_pods(self, words: impl Into<String>) -> Decision {
         Decision::Refused(Refusal {
             words: words.into(),
@@ -104,17 +104,17 @@ impl Plugin {
 }
 
 impl Refusal {
-    /// Whether it is for a volume.
+    /// Returns whether a volume plugin rejected the node.
     pub fn for_volume(&self) -> bool {
         self.plugin.volumes
     }
 
-    /// Whether pods of the node keep the pod off by their anti-affinity.
+    /// Returns whether the anti-affinity of existing pods caused the rejection.
     pub fn by_pods_there(&self) -> bool {
         self.words == EXISTING_ANTI_AFFINITY
     }
 
-    /// Whether the scheduler tries the pod again when another one goes.
+    /// Returns whether the scheduler retries the pod when another pod is deleted.
     pub fn ends_with_pods(&self) -> bool {
         self.resolvable || self.plugin.pods
     }

@@ -1,8 +1,8 @@
-//! Room on a node (`pkg/scheduler/framework/plugins/noderesources/fit.go`,
+//! The NodeResourcesFit filter (`pkg/scheduler/framework/plugins/noderesources/fit.go`,
 //! `k8s.io/component-helpers/resource/helpers.go` PodRequests).
 //!
-//! From 1.36 a device class may stand in for an extended resource that a node does not report.
-//! Which of its devices are free is not modelled.
+//! Since 1.36, a DeviceClass can provide an extended resource that the node does not report. The
+//! availability of its devices is not modeled.
 
 use std::collections::BTreeMap;
 
@@ -18,11 +18,11 @@ use crate::kubernetes::quantity::Quantity;
 
 const PLUGIN: Plugin = Plugin::new("NodeResourcesFit").with_pods();
 
-/// Exact amounts by resource; `None` for one that does not parse.
+/// Exact amounts by resource. `None` marks an invalid quantity.
 type List<'a> = BTreeMap<&'a str, Option<Quantity>>;
 
-/// Amounts as the scheduler adds them up: thousandths for `cpu`, whole units for the others; `None`
-/// for one that cannot be told.
+/// Amounts in the scheduler's units: millicores for `cpu` and whole units otherwise. `None` marks
+/// an unknown amount.
 pub(super) type Amounts<'a> = LiteMap<&'a str, Option<i128>>;
 
 fn quantity(text: &QuantityText) -> Option<Quantity> {
@@ -45,9 +45,9 @@ fn merge<'a>(
     }
 }
 
-/// Requests of a container, those that are not stated taken from its limits
-/// (`pkg/apis/core/v1/defaults.go`, SetDefaults_Pod), and during a resize in place the largest of
-/// what is wanted, admitted and applied.
+/// Returns a container's requests, defaulted from its limits (`pkg/apis/core/v1/defaults.go`,
+/// SetDefaults_Pod). During an in-place resize, uses the largest of the desired, allocated and
+/// applied values.
 fn container_requests<'a>(
     container: &'a Container,
     statuses: &'a [ContainerStatus],
@@ -70,17 +70,19 @@ fn container_requests<'a>(
     requests
 }
 
-/// What a pod reserves, by resource; what cannot be told is left out.
+/// Returns a pod's effective requests by resource, omitting unknown amounts.
 pub fn requests(spec: &PodSpec) -> Vec<(String, i64)> {
     let all = pod_requests(spec, None).into_iter();
     all.filter_map(|(name, amount)| Some((name.to_string(), i64::try_from(amount?).ok()?)))
         .collect()
 }
 
-/// What a pod reserves: the sum of its containers and restartable init containers, or the largest
-/// init container with the restartable ones before it; pod-level requests replace that where set;
-/// overhead on top. While a pod is resized in place the larger counts of what it is to have, and
-/// what it holds; a resize that its node cannot grant does not count.
+/// Computes a pod's effective requests.
+///
+/// Takes the larger of two totals: all containers plus sidecars, and the largest init container
+/// plus the sidecars started before it. Pod-level requests override that, and overhead is added.
+/// During an in-place resize, the larger of the desired and current values is used, unless the
+/// resize is infeasible.
 pub(super) fn pod_requests<'a>(spec: &'a PodSpec, status: Option<&'a PodStatus>) -> Amounts<'a> {
     let infeasible = status.is_some_and(|status| {
         let resize =
@@ -130,8 +132,9 @@ pub(super) fn pod_requests<'a>(spec: &'a PodSpec, status: Option<&'a PodStatus>)
     amounts(&total)
 }
 
-/// Pod-level requests; one that is not stated equals its limit, unless containers request the
-/// resource and it can be overcommitted (`pkg/apis/core/v1/defaults.go`, defaultPodRequests).
+/// Returns the pod-level requests. An omitted request defaults to its limit, unless containers
+/// request the resource and it can be overcommitted (`pkg/apis/core/v1/defaults.go`,
+/// defaultPodRequests).
 fn pod_level<'a>(spec: &'a PodSpec, containers: &List<'a>) -> List<'a> {
     let huge = |name: &str| name.starts_with("hugepages-");
     let mut requests = list(&spec.resources.requests);
@@ -155,12 +158,12 @@ fn amounts<'a>(list: &List<'a>) -> Amounts<'a> {
         .collect()
 }
 
-/// What a node can take in sum.
+/// Parses a node's allocatable resources.
 pub(super) fn allocatable(resources: &ResourceList) -> Amounts<'_> {
     amounts(&list(resources))
 }
 
-/// Adds a pod's requests to a node's sum.
+/// Adds a pod's requests to a node's total.
 pub(super) fn add<'a>(sum: &mut Amounts<'a>, requests: &Amounts<'a>) {
     for (name, amount) in requests {
         sum.entry(name)
@@ -169,7 +172,8 @@ pub(super) fn add<'a>(sum: &mut Amounts<'a>, requests: &Amounts<'a>) {
     }
 }
 
-/// Takes a pod's requests out of a node's sum; false where only the other pods tell what is left.
+/// Subtracts a pod's requests from a node's total. Returns false if the total is unknown or
+/// saturated, and must be recomputed from the remaining pods.
 pub(super) fn subtract<'a>(sum: &mut Amounts<'a>, requests: &Amounts<'a>) -> bool {
     let told = |amount: Option<i128>| {
         amount.is_some_and(|amount| (i128::MIN + 1..i128::MAX).contains(&amount))
@@ -185,8 +189,8 @@ pub(super) fn subtract<'a>(sum: &mut Amounts<'a>, requests: &Amounts<'a>) -> boo
     true
 }
 
-/// Whether the scheduler looks at a resource (`pkg/scheduler/util/utils.go`, IsScalarResourceName,
-/// and the three that it knows by name).
+/// Returns whether the scheduler checks a resource: CPU, memory, ephemeral storage or a scalar
+/// resource (`pkg/scheduler/util/utils.go`, IsScalarResourceName).
 fn counted(name: &str) -> bool {
     matches!(name, "cpu" | "memory" | "ephemeral-storage")
         || name.contains('/')
@@ -194,8 +198,7 @@ fn counted(name: &str) -> bool {
         || name.starts_with("attachable-volumes-")
 }
 
-/// The pod count and every requested resource must fit into what is allocatable; a request of 0 is
-/// not checked.
+/// Rejects a node that lacks a pod slot or any requested resource. Zero requests are not checked.
 pub(super) fn filter(
     node: &NodeState<'_>,
     requests: &Amounts<'_>,
@@ -245,6 +248,7 @@ pub(super) fn filter(
             }
             (Some(wanted), Some(room), _) if wanted > room => {
                 refused.lacks.push((*name).to_owned());
+                // The request exceeds the node's total capacity, so preemption cannot help.
                 refused.resolvable = false;
             }
             (Some(wanted), Some(room), Some(used)) if wanted > room.saturating_sub(used) => {
@@ -420,7 +424,7 @@ mod tests {
                 "{allocatable} | {wanted}"
             );
         }
-        // More than the node has is refused, whatever is there already.
+        // A request above the node's capacity is rejected even if current usage is unknown.
         let asks = |cpu: &str| {
             format!(
                 "{{spec: {{containers: [{{name: c, resources: {{requests: {{cpu: {cpu}}}}}}}]}}}}"

@@ -1,9 +1,9 @@
-//! Which of the nodes that take a pod the scheduler prefers: Score and NormalizeScore of its
-//! plugins (`pkg/scheduler/framework/plugins`), with the weights of
+//! Node scoring: the Score and NormalizeScore steps of the scheduler's plugins
+//! (`pkg/scheduler/framework/plugins`), with the weights from
 //! `pkg/scheduler/apis/config/v1/default_plugins.go`.
 //!
-//! Left out, as they seldom decide: which images a node has, and what pods that are there prefer
-//! themselves.
+//! Image locality and the preferred affinity of existing pods are omitted, because they rarely
+//! change the result.
 
 use std::rc::Rc;
 
@@ -16,35 +16,36 @@ use crate::cluster::objects::LabelSelector;
 use crate::kubernetes::selectors;
 use crate::kubernetes::versions::EMPTY_SPREAD_COUNTS;
 
-/// The best score of a plugin (`k8s.io/kube-scheduler/framework/interface.go`, MaxNodeScore).
+/// A plugin's maximum score (`k8s.io/kube-scheduler/framework/interface.go`, MaxNodeScore).
 const MOST: i64 = 100;
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
 
-/// What a pod without spread constraints gets: key and maxSkew (`podtopologyspread/plugin.go`,
-/// systemDefaultConstraints).
+/// Topology key and `maxSkew` of the default constraints for pods that have none
+/// (`podtopologyspread/plugin.go`, systemDefaultConstraints).
 const DEFAULT_SPREAD: [(&str, i64); 2] = [(HOSTNAME, 3), ("topology.kubernetes.io/zone", 5)];
 
-/// What a container without requests counts as (`pkg/scheduler/util/pod_resources.go`).
+/// CPU and memory that scoring assumes for a container without requests
+/// (`pkg/scheduler/util/pod_resources.go`).
 const UNSTATED: [i64; 2] = [100, 200 * 1024 * 1024];
 
 /// The resources that are scored.
 pub(super) const RESOURCES: [&str; 2] = ["cpu", "memory"];
 
-/// For each node the number of its domain, or none; and how many domains there are.
+/// Each node's domain number for one topology key, and the number of domains.
 #[derive(Debug)]
 pub(super) struct Domains {
     pub(super) of: Vec<Option<u32>>,
     pub(super) count: usize,
-    /// Whether each node is one.
+    /// Whether every node is its own domain.
     pub(super) each_its_own: bool,
 }
 
-/// How many pods there are in each domain.
+/// The number of matching pods in each domain.
 #[derive(Debug)]
 enum Present {
     ByDomain(Vec<u16>),
-    /// Where each node is one: the nodes that have some, and in order the node of each pod.
+    /// Sparse form for single-node domains: the nodes with matches, and each pod's node, sorted.
     OnNodes(NodeSet, Vec<NodeId>),
 }
 
@@ -53,7 +54,7 @@ impl Present {
         if domains.each_its_own {
             let mut pods = pods.to_vec();
             pods.sort_unstable();
-            // The last one first makes room for all.
+            // Insert the highest node first, so that the bitset is allocated once.
             return Self::OnNodes(pods.iter().rev().copied().collect(), pods);
         }
         let mut present = vec![0_u16; domains.count];
@@ -65,22 +66,22 @@ impl Present {
     }
 }
 
-/// Pods whose place draws another one near, or keeps it away.
+/// A scoring term that attracts a pod to, or repels it from, domains with matching pods.
 #[derive(Debug)]
 struct Company {
     domains: Rc<Domains>,
     present: Rc<Present>,
-    /// Whether the pods of its own kind are among them.
+    /// Whether the term matches the pod's own replicas.
     own: bool,
-    /// How much each counts, in thousandths; below 0 where it keeps away.
+    /// Score per matching pod, in thousandths. Negative for anti-affinity.
     weight: i64,
-    /// What a node has in any case.
+    /// Constant added for every node that is in a domain.
     offset: i64,
 }
 
 impl Company {
-    /// Adds what each node gets for it, where pods of the same kind were put on the nodes of
-    /// `since`.
+    /// Adds this term's score for each node. `since` lists the nodes of replicas that were placed
+    /// after the pods were counted.
     fn add_to(&self, sums: &mut [i64], nodes: &[NodeId], since: &[NodeId]) {
         match &*self.present {
             Present::ByDomain(present) => {
@@ -112,18 +113,18 @@ impl Company {
     }
 }
 
-/// The pods that a selector matches, counted: most preferences of a pod are about those of its own
-/// kind, by several keys.
+/// Cache of pod counts for the last selector. Most of a pod's preferences select its own replicas,
+/// and differ only in topology key.
 #[derive(Default)]
 struct Counts {
     selector: LabelSelector,
-    /// The node of each; `None` before the first selector.
+    /// The node of each matching pod, or `None` before the first lookup.
     nodes: Option<Vec<NodeId>>,
     known: Vec<(Rc<Domains>, Rc<Present>)>,
 }
 
 impl Counts {
-    /// How many are in each domain.
+    /// Returns the number of matching pods in each domain.
     fn of(
         &mut self,
         selector: &LabelSelector,
@@ -143,21 +144,21 @@ impl Counts {
     }
 }
 
-/// What a pod prefers of its node; worked out once.
+/// A pod's precomputed scoring inputs.
 #[derive(Debug)]
 pub struct Preferences {
     requests: [i64; 2],
-    /// By node, how many taints it would rather not have; empty where no node has one.
+    /// Number of untolerated `PreferNoSchedule` taints per node. Empty if all are zero.
     taints: Vec<i64>,
-    /// By node, the weight of the preferred terms that it matches; empty where there are none.
+    /// Weight of the matching preferred node affinity terms per node. Empty if all are zero.
     affinity: Vec<i64>,
     spread: Vec<Company>,
     terms: Vec<Company>,
 }
 
 impl Preferences {
-    /// Of a pod whose owner's other pods it is spread from (`replicated`); the pods on nodes that
-    /// are drained do not count.
+    /// Computes a pod's scoring inputs, ignoring pods on the `drained` nodes. `replicated` enables
+    /// the default spreading among its owner's pods.
     pub fn new(
         placement: &Placement<'_>,
         pod: &Incoming<'_>,
@@ -187,8 +188,8 @@ impl Preferences {
         for (key, skew, selector) in
             soft_spread(pod, replicated, placement.release.has(EMPTY_SPREAD_COUNTS))
         {
-            // A domain more weighs more where there are many (topologyNormalizingWeight,
-            // scoreForCount).
+            // Upstream weights each pod by the logarithm of the number of domains
+            // (topologyNormalizingWeight, scoreForCount).
             let weight = thousandths_of_ln(placement.numbered(key).count + 2);
             spread.push(counted(key, &selector, weight, (skew - 1) * 1000));
         }
@@ -219,8 +220,8 @@ impl Preferences {
         }
     }
 
-    /// What each of the nodes gets, all of which take the pod; others of its kind were put on the
-    /// nodes of `since`.
+    /// Scores nodes that passed the filters. `since` lists the nodes of replicas that were placed
+    /// after these preferences were computed.
     pub fn scores(
         &self,
         placement: &Placement<'_>,
@@ -263,8 +264,8 @@ impl Preferences {
     }
 }
 
-/// How much is free for a pod with these requests, and how evenly
-/// (`noderesources/{least_allocated,balanced_allocation}.go`).
+/// Returns the sum of the LeastAllocated and BalancedAllocation scores for a pod with these
+/// requests (`noderesources/{least_allocated,balanced_allocation}.go`).
 pub(super) fn room(node: &NodeState<'_>, requests: [i64; 2]) -> i16 {
     let mut least = 0;
     let mut with = [0; 2];
@@ -281,16 +282,16 @@ pub(super) fn room(node: &NodeState<'_>, requests: [i64; 2]) -> i16 {
     if requests != [0; 2] {
         least += MOST / 2 + (MOST / 2 + evenness(with) - evenness(without)) / 2;
     }
-    // No part of it is above a hundred.
+    // Each of the two scores is at most 100, so the sum fits.
     i16::try_from(least).unwrap_or(i16::MAX)
 }
 
-/// A share in millionths.
+/// Returns `part / whole` in millionths, capped at one.
 fn share(part: i64, whole: i64) -> i64 {
     (part.saturating_mul(1_000_000) / whole).min(1_000_000)
 }
 
-/// How near two shares are to each other (balancedResourceScore).
+/// Scores how close two utilization fractions are (balancedResourceScore).
 fn evenness([one, other]: [i64; 2]) -> i64 {
     (1_000_000 - (one - other).abs() / 2) * MOST / 1_000_000
 }
@@ -301,8 +302,8 @@ fn thousandths_of_ln(number: usize) -> i64 {
     (f64::from(number).ln() * 1000.0).round() as i64
 }
 
-/// Soft constraints with what they count: the pod's own, or those that every replicated pod without
-/// any gets.
+/// Returns the key, skew and selector of the pod's soft spread constraints, or of the default
+/// constraints if it is replicated and has none.
 fn soft_spread<'a>(
     pod: &Incoming<'a>,
     replicated: bool,
@@ -323,7 +324,7 @@ fn soft_spread<'a>(
     .collect()
 }
 
-/// A number for each node; empty where all are 0.
+/// Computes a value for each node. Returns an empty vector if all are zero.
 fn by_node(placement: &Placement<'_>, of: impl Fn(&NodeState<'_>) -> i64) -> Vec<i64> {
     let numbers: Vec<i64> = placement.nodes().map(of).collect();
     match numbers.iter().all(|number| *number == 0) {
@@ -332,7 +333,7 @@ fn by_node(placement: &Placement<'_>, of: impl Fn(&NodeState<'_>) -> i64) -> Vec
     }
 }
 
-/// `PreferNoSchedule` taints that are not tolerated (`tainttoleration/taint_toleration.go`, Score).
+/// Counts untolerated `PreferNoSchedule` taints (`tainttoleration/taint_toleration.go`, Score).
 fn unwanted_taints(placement: &Placement<'_>, node: &NodeState<'_>, pod: &Incoming<'_>) -> i64 {
     let soft = node.node().spec.taints.iter().filter(|taint| taint.effect == "PreferNoSchedule");
     let unwanted = soft.filter(|taint| {
@@ -341,8 +342,8 @@ fn unwanted_taints(placement: &Placement<'_>, node: &NodeState<'_>, pod: &Incomi
     i64::try_from(unwanted.count()).unwrap_or(i64::MAX)
 }
 
-/// A division of small numbers, rounded towards 0: exact, and several times as fast as that of
-/// integers.
+/// Divides small integers, truncating. Floating-point division is exact at this size, and several
+/// times faster than integer division.
 #[allow(
     clippy::cast_possible_truncation,
     clippy::cast_precision_loss,
@@ -353,13 +354,13 @@ fn quotient(part: i64, whole: i64) -> i64 {
     (part as f64 / whole as f64) as i64
 }
 
-/// The least and the most.
+/// Returns the minimum and maximum.
 fn span(raw: &[i64]) -> (i64, i64) {
     let first = raw.first().copied().unwrap_or(0);
     raw.iter().fold((first, first), |(least, most), score| (least.min(*score), most.max(*score)))
 }
 
-/// As shares of the largest (`plugins/helper/normalize_score.go`).
+/// Normalizes scores relative to the highest (`plugins/helper/normalize_score.go`).
 fn shares(raw: &[i64]) -> Vec<i64> {
     let (_, most) = span(raw);
     raw.iter().map(|score| if most == 0 { 0 } else { quotient(MOST * score, most) }).collect()
@@ -369,7 +370,8 @@ fn reversed(raw: &[i64]) -> Vec<i64> {
     shares(raw).into_iter().map(|score| MOST - score).collect()
 }
 
-/// The fewest get the most (`podtopologyspread/scoring.go`, NormalizeScore).
+/// Normalizes spread scores so that the fewest pods score highest (`podtopologyspread/scoring.go`,
+/// NormalizeScore).
 fn fewest_first(thousandths: &[i64]) -> Vec<i64> {
     let raw: Vec<i64> = thousandths.iter().map(|score| (score + 500) / 1000).collect();
     let (least, most) = span(&raw);
@@ -378,7 +380,8 @@ fn fewest_first(thousandths: &[i64]) -> Vec<i64> {
         .collect()
 }
 
-/// From the least to the most (`interpodaffinity/scoring.go`, NormalizeScore).
+/// Scales scores linearly between the lowest and the highest (`interpodaffinity/scoring.go`,
+/// NormalizeScore).
 fn stretched(raw: &[i64]) -> Vec<i64> {
     let (least, most) = span(raw);
     raw.iter()

@@ -1,4 +1,5 @@
-//! Taints (`pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go`,
+//! The TaintToleration filter
+//! (`pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go`,
 //! `k8s.io/api/core/v1/toleration.go`).
 
 use std::fmt;
@@ -22,15 +23,15 @@ pub static CORDON: LazyLock<Taint> = LazyLock::new(|| Taint {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Tolerance {
     No,
-    /// Only if the scheduler compares numbers, which depends on a feature gate.
+    /// Tolerated only if the feature gate for numeric comparison is enabled.
     Perhaps,
     Yes,
 }
 
-/// Whether tolerations tolerate a taint.
+/// Returns whether any of the tolerations tolerates a taint.
 ///
-/// `comparisons` tells whether the scheduler may know `Lt` and `Gt`; up to 1.36 it does not by
-/// default.
+/// `comparisons` is whether the scheduler may support `Lt` and `Gt`, which are off by default
+/// through 1.36.
 pub(super) fn tolerance(tolerations: &[Toleration], taint: &Taint, comparisons: bool) -> Tolerance {
     tolerations
         .iter()
@@ -62,7 +63,7 @@ fn one(toleration: &Toleration, taint: &Taint, comparisons: bool) -> Tolerance {
 }
 
 impl NodeState<'_> {
-    /// The taints of the node; that of a cordon comes and goes with it.
+    /// Returns the node's taints, adding or removing the cordon taint to match the simulated state.
     fn taints(&self) -> impl Iterator<Item = &Taint> {
         let by_cordon = |taint: &Taint| {
             self.node.spec.unschedulable && taint.key == CORDON.key && taint.effect == CORDON.effect
@@ -77,8 +78,8 @@ impl NodeState<'_> {
 }
 
 impl Placement<'_> {
-    /// The first of a pod's tolerations that tolerates a taint, which the taint eviction controller
-    /// goes by (`pkg/apis/core/v1/helper/helpers.go`, GetMatchingTolerations).
+    /// Returns the first toleration that matches a taint, which is the one that the taint eviction
+    /// controller uses (`pkg/apis/core/v1/helper/helpers.go`, GetMatchingTolerations).
     pub fn tolerating<'t>(
         &self,
         tolerations: &'t [Toleration],
@@ -90,7 +91,7 @@ impl Placement<'_> {
     }
 }
 
-/// A taint as kubectl writes it.
+/// A wrapper that displays a taint in kubectl notation.
 pub struct Written<'a>(pub &'a Taint);
 
 impl fmt::Display for Written<'_> {
@@ -104,8 +105,7 @@ impl fmt::Display for Written<'_> {
     }
 }
 
-/// The taint of a node that a pod tolerates least, of those that must be tolerated: `NoSchedule`
-/// and `NoExecute`.
+/// Returns the node's least tolerated `NoSchedule` or `NoExecute` taint.
 pub(super) fn least_tolerated<'n>(
     node: &'n NodeState<'_>,
     choice: &NodeChoice,
@@ -117,7 +117,7 @@ pub(super) fn least_tolerated<'n>(
         .min_by_key(|(tolerance, _)| *tolerance)
 }
 
-/// Hard taints must be tolerated.
+/// Rejects a node with an untolerated `NoSchedule` or `NoExecute` taint.
 pub(super) fn filter(node: &NodeState<'_>, choice: &NodeChoice, comparisons: bool) -> Decision {
     match least_tolerated(node, choice, comparisons) {
         Some((Tolerance::No, taint)) => {

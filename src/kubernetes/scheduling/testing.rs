@@ -1,21 +1,20 @@
-//! Small clusters for the tests of the filters.
+//! Helpers that build small clusters for filter tests.
 
 use super::{Decision, Filter, Incoming, NodeSet, NodeState, Placement, Plugin, decide};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::{Scope, ServerVersion, Snapshot};
 
-/// A cluster of which everything was read: objects as flow mappings, one a line, starting with
-/// their kind (`node`, `pod`, `claim` …) and the name (`namespace/name` for what lives in one),
-/// then `@node` for a bound pod.
+/// Builds a fully read cluster from one object per line. A line has the kind (`node`, `pod`,
+/// `claim`, …), the name or `namespace/name`, `@node` for a bound pod, and a YAML flow mapping.
 ///
-/// A node has the label `host` with its name, and room for ten pods, four cores and 8Gi, unless it
-/// says otherwise.
+/// Each node gets a `host` label with its name and, by default, room for ten pods, four cores and
+/// 8Gi.
 pub(in crate::kubernetes) fn cluster(text: &str) -> Snapshot {
     without(&[], text)
 }
 
-/// The same, with some kinds not read.
+/// Like [`cluster`], but the given kinds are not read.
 pub(in crate::kubernetes) fn without(kinds: &[Kind], text: &str) -> Snapshot {
     let mut snapshot = partial(text);
     for kind in Kind::ALL.iter().filter(|kind| !kinds.contains(kind)) {
@@ -24,7 +23,7 @@ pub(in crate::kubernetes) fn without(kinds: &[Kind], text: &str) -> Snapshot {
     snapshot
 }
 
-/// The same, but nothing was said to be complete.
+/// Like [`cluster`], but no kind is marked as fully read.
 pub(in crate::kubernetes) fn partial(text: &str) -> Snapshot {
     let mut snapshot = Snapshot {
         server_version: Some(ServerVersion { git_version: "v1.36.3".to_owned() }),
@@ -75,7 +74,7 @@ pub(in crate::kubernetes) fn partial(text: &str) -> Snapshot {
     snapshot
 }
 
-/// A pod of namespace `d` unless it says otherwise.
+/// Parses a pod, defaulting its namespace to `d`.
 pub(in crate::kubernetes) fn pod(text: &str) -> Pod {
     let mut pod: Pod = serde_yaml::from_str(text).unwrap();
     if pod.metadata.namespace.is_empty() {
@@ -88,7 +87,7 @@ pub(in crate::kubernetes) fn incoming(pod: &Pod) -> Incoming<'_> {
     Incoming { namespace: &pod.metadata.namespace, labels: &pod.metadata.labels, spec: &pod.spec }
 }
 
-/// `fits`, the words of a refusal, or `?` and what is unknown.
+/// Formats a decision as `fits`, the rejection message, or `? <reason>`.
 pub(in crate::kubernetes) fn words(decision: Decision) -> String {
     match decision {
         Decision::Fits => "fits".to_owned(),
@@ -97,21 +96,21 @@ pub(in crate::kubernetes) fn words(decision: Decision) -> String {
     }
 }
 
-/// What the filters say of each node.
+/// Returns the formatted decision for a pod on each node of a snapshot.
 pub(in crate::kubernetes) fn said(snapshot: &Snapshot, text: &str) -> Vec<String> {
     said_of(&Placement::new(snapshot), text)
 }
 
-/// What the filters say of each node.
+/// Returns the formatted decision for a pod on each node of a placement.
 pub(in crate::kubernetes) fn said_of(placement: &Placement<'_>, text: &str) -> Vec<String> {
     let mut pod = pod(text);
-    // What a template names past the scheduler is part of its spec.
+    // Parsing moves `nodeName` out of the spec, but a template keeps it there.
     pod.spec.node_name = pod.node().map(str::to_owned);
     decide(placement, &incoming(&pod)).into_iter().map(words).collect()
 }
 
-/// A filter that no scheduler has. It refuses pods with the label `test-filter`: `refuses` on every
-/// node, `refuses-NODE` on that one.
+/// A test-only filter controlled by the pod label `test-filter`. The value `refuses` rejects every
+/// node, and `refuses-NODE` rejects that node.
 pub(super) struct Obeyed<'a>(Option<&'a str>);
 
 impl<'a> Obeyed<'a> {

@@ -1,7 +1,7 @@
-//! Hard topology spread constraints
+//! The PodTopologySpread filter
 //! (`pkg/scheduler/framework/plugins/podtopologyspread/{filtering,common}.go`).
 //!
-//! The system's default constraints are all soft, so a pod without constraints is not refused.
+//! The system default constraints are all soft, so a pod without constraints always passes.
 
 use std::borrow::Cow;
 use std::cell::LazyCell;
@@ -24,7 +24,7 @@ use super::{
 
 const PLUGIN: Plugin = Plugin::new("PodTopologySpread").with_pods();
 
-/// What a hard spread constraint counts now.
+/// The current pod counts of a hard spread constraint.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SpreadCounts {
     /// Node label whose values are the domains.
@@ -35,32 +35,33 @@ pub struct SpreadCounts {
     pub own: i64,
     /// The global minimum, 0 with fewer domains than `minDomains`.
     pub minimum: i64,
-    /// Matching pods per domain, of those that were read.
+    /// Number of matching pods per domain, among the pods that were read.
     pub domains: BTreeMap<String, i64>,
 }
 
-/// What each hard spread constraint of a pod counts, in the order of the spec.
+/// Returns the counts of each of a pod's hard spread constraints, in spec order.
 pub fn spread_counts(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec<SpreadCounts> {
     TopologySpread::new(placement, incoming).counts(placement, false)
 }
 
-/// The same of the constraints alone that the pods there break.
+/// Like [`spread_counts`], but only for constraints that the existing pods already violate.
 pub fn broken_spreads(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec<SpreadCounts> {
     TopologySpread::new(placement, incoming).counts(placement, true)
 }
 
-/// What constraints ask of the nodes again and again. No drain changes a label.
+/// Cache of node eligibility for spread constraints. It stays valid because a drain never changes
+/// node labels.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Eligibility {
-    /// Nodes that have a label.
+    /// Nodes that have each label key.
     labelled: HashMap<String, NodeSet>,
-    /// Nodes that a pod with such a node selector and such a required affinity may go to.
+    /// Nodes that match each combination of node selector and required node affinity.
     suiting: HashMap<(Shared<StringMap>, Option<NodeSelector>), NodeSet>,
-    /// How many values of a label these nodes have.
+    /// Number of distinct values of a label key within a node set.
     domains: HashMap<(String, NodeSet), usize>,
 }
 
-/// Sets of nodes of which the domains are counted.
+/// Maximum number of cached domain counts.
 const KEPT: usize = 4096;
 
 impl Placement<'_> {
@@ -99,24 +100,24 @@ impl Placement<'_> {
 
 struct Constraint<'a> {
     spec: &'a TopologySpreadConstraint,
-    /// With the incoming pod's `matchLabelKeys`; absent where it counts nothing.
+    /// The selector with the pod's `matchLabelKeys` merged in, or `None` if it counts no pods.
     selector: Option<Cow<'a, LabelSelector>>,
     /// 1 if the incoming pod matches its own selector, else 0.
     own: i64,
-    /// The nodes whose pods count.
+    /// Nodes whose pods are counted.
     eligible: NodeSet,
-    /// How many domains these nodes make.
+    /// Number of domains among the eligible nodes.
     size: usize,
-    /// Matching pods per domain that has one.
+    /// Number of matching pods in each non-empty domain.
     domains: BTreeMap<&'a str, i64>,
-    /// The global minimum.
     minimum: i64,
-    /// What keeps the counts from being known.
+    /// The reason why the counts are unknown, if they are.
     unknown: Option<Undecided>,
 }
 
 impl Constraint<'_> {
-    /// The fewest in any domain, 0 with fewer domains than `minDomains` (minMatchNum).
+    /// Returns the lowest count in any domain, or 0 with fewer domains than `minDomains`
+    /// (minMatchNum).
     fn global_minimum(&self) -> i64 {
         let size = i64::try_from(self.size).unwrap_or(i64::MAX);
         if size < self.spec.min_domains.unwrap_or(1) || self.domains.len() < self.size {
@@ -127,13 +128,13 @@ impl Constraint<'_> {
     }
 }
 
-/// The hard constraints of a pod, and what they count now.
+/// PreFilter state: a pod's hard spread constraints and their current counts.
 pub(super) struct TopologySpread<'a> {
     constraints: Vec<Constraint<'a>>,
 }
 
 impl<'a> TopologySpread<'a> {
-    /// Counts once for all nodes.
+    /// Counts the matching pods for each constraint.
     pub(super) fn new(placement: &Placement<'a>, incoming: &Incoming<'a>) -> Self {
         let hard = incoming
             .spec
@@ -153,7 +154,8 @@ impl<'a> TopologySpread<'a> {
                 let own = i64::from(
                     selector.as_ref().is_some_and(|selector| matches(selector, incoming.labels)),
                 );
-                // Up to 1.37 an empty selector counts nothing, though the pod itself matches it.
+                // Through 1.37, an empty selector counts no pods, although the incoming pod matches
+                // it.
                 let counts = |selector: &Cow<'_, LabelSelector>| {
                     !empty(selector) || placement.release.has(EMPTY_SPREAD_COUNTS)
                 };
@@ -183,6 +185,7 @@ impl<'a> TopologySpread<'a> {
                 constraint.unknown = Some(Undecided::unread("how the pods are spread", &unread));
             }
         }
+        // Upstream counts a node only if it has the topology keys of all constraints.
         let mut nodes = NodeSet::first_of(placement.size());
         for constraint in &constraints {
             nodes = nodes.split(&placement.labelled(&constraint.spec.topology_key)).1;
@@ -195,8 +198,7 @@ impl<'a> TopologySpread<'a> {
         Self { constraints }
     }
 
-    /// What the constraints count; of those alone that the pods there break, where only these are
-    /// asked for.
+    /// Returns the counts of all constraints, or only of the violated ones if `broken` is set.
     pub(super) fn counts(&self, placement: &Placement<'_>, broken: bool) -> Vec<SpreadCounts> {
         let meant = self.constraints.iter().filter(|constraint| !broken || constraint.broken());
         meant.map(|constraint| constraint.counted(placement)).collect()
@@ -220,8 +222,7 @@ impl<'a> Filter<'a> for TopologySpread<'a> {
         Some(sets)
     }
 
-    /// Refuses a node without a key, and one whose domain would lie more than the skew above the
-    /// minimum.
+    /// Rejects a node that lacks a topology key, or whose domain would exceed `maxSkew`.
     fn filter(&self, node: &NodeState<'_>) -> Decision {
         let mut unknown = None;
         for constraint in &self.constraints {
@@ -247,10 +248,11 @@ impl<'a> Filter<'a> for TopologySpread<'a> {
 }
 
 impl<'a> Constraint<'a> {
-    /// Takes those of the nodes, which have every constraint's key, that are eligible
+    /// Selects the eligible nodes from those that have every topology key
     /// (matchNodeInclusionPolicies).
     ///
-    /// By default a cordoned, tainted or NotReady node is: it makes a domain, which may be empty.
+    /// By default, cordoned, tainted and NotReady nodes are eligible, so they can form an empty
+    /// domain.
     fn admit(&mut self, placement: &Placement<'a>, nodes: &NodeSet, incoming: &Incoming<'_>) {
         self.eligible = match self.spec.node_affinity_policy.as_deref().unwrap_or("Honor") {
             "Honor" => nodes.split(&placement.suiting(incoming.spec)).1,
@@ -275,7 +277,7 @@ impl<'a> Constraint<'a> {
         self.size = placement.count_domains(&self.spec.topology_key, &self.eligible);
     }
 
-    /// Counts the pods on the eligible nodes.
+    /// Counts the matching pods on eligible nodes.
     fn count(&mut self, placement: &Placement<'a>, namespace: &str) {
         let Some(selector) = self.selector.as_ref() else { return };
         for (node, pod) in placement.pods_in(namespace, &[selector]) {
@@ -288,17 +290,17 @@ impl<'a> Constraint<'a> {
         }
     }
 
-    /// Whether the incoming pod would break it in a domain with so many pods.
+    /// Returns whether adding the pod to a domain with `count` pods would exceed `maxSkew`.
     fn exceeded_by_one_more(&self, count: i64) -> bool {
         count + self.own - self.minimum > self.spec.max_skew
     }
 
-    /// Whether the domains differ by more than it allows.
+    /// Returns whether the current skew exceeds `maxSkew`.
     fn broken(&self) -> bool {
         self.domains.values().max().copied().unwrap_or(0) - self.minimum > self.spec.max_skew
     }
 
-    /// What it counts, with the domains that have no pod.
+    /// Returns the counts, including empty domains.
     fn counted(&self, placement: &Placement<'_>) -> SpreadCounts {
         let key = &self.spec.topology_key;
         let domains = self

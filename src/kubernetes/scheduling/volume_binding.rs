@@ -1,5 +1,5 @@
-//! Volumes that a node reaches, and claims that are bound once their pod has a node
-//! (`pkg/scheduler/framework/plugins/volumebinding/binder.go`, FindPodVolumes;
+//! The VolumeBinding filter: node affinity of bound volumes, and binding of `WaitForFirstConsumer`
+//! claims (`pkg/scheduler/framework/plugins/volumebinding/binder.go`, FindPodVolumes;
 //! `k8s.io/component-helpers/storage/volume/pv_helpers.go`, FindMatchingVolume).
 
 use super::volumes::class_name_of_volume;
@@ -20,28 +20,29 @@ pub(super) const NODE_CONFLICT: &str = "node(s) didn't match PersistentVolume's 
 /// ErrReasonBindConflict.
 pub(super) const NOTHING_TO_BIND: &str = "node(s) didn't find available persistent volumes to bind";
 
-/// The node for which a volume is being made (AnnSelectedNode).
+/// Annotation naming the node for which a volume is being provisioned (AnnSelectedNode).
 const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
 
-/// The provisioner of classes whose volumes nobody makes (NotSupportedProvisioner).
+/// Provisioner of classes without dynamic provisioning (NotSupportedProvisioner).
 const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
-/// What a volume is where it does not say.
+/// The default `volumeMode`.
 const FILESYSTEM: &str = "Filesystem";
 
-/// A claim that is bound once its pod has a node.
+/// An unbound claim with `WaitForFirstConsumer` binding.
 pub(super) struct Delayed<'a> {
-    /// What people call it.
+    /// Description of the claim for messages.
     name: String,
     claim: Option<&'a PersistentVolumeClaim>,
     spec: &'a PersistentVolumeClaimSpec,
     class: &'a StorageClass,
-    /// Nodes of pods that use it already, so that by then it is bound.
+    /// Nodes of pods that already use the claim. It will be bound by the time this pod is
+    /// scheduled.
     users: Vec<&'a str>,
 }
 
 impl<'a> Delayed<'a> {
-    /// A claim that is there.
+    /// Wraps an existing claim.
     pub(super) fn of_claim(
         placement: &Placement<'a>,
         claim: &'a PersistentVolumeClaim,
@@ -58,7 +59,7 @@ impl<'a> Delayed<'a> {
         }
     }
 
-    /// A claim that is made for the pod.
+    /// Wraps a claim that will be created for the pod.
     pub(super) fn of_new(
         volume: &str,
         spec: &'a PersistentVolumeClaimSpec,
@@ -73,7 +74,7 @@ impl<'a> Delayed<'a> {
         }
     }
 
-    /// Room wanted: smaller claims choose first.
+    /// Returns the requested storage. Smaller claims are matched first.
     pub(super) fn size(&self) -> Option<Quantity> {
         storage(&self.spec.resources.requests)
     }
@@ -117,8 +118,8 @@ impl<'a> Delayed<'a> {
         }
     }
 
-    /// The volume kept for the claim, else the smallest one that suits it and that the node
-    /// reaches.
+    /// Returns the volume pre-bound to the claim, or else the smallest matching volume that is
+    /// accessible from the node.
     fn matching(
         &self,
         volumes: &'a [PersistentVolume],
@@ -140,6 +141,7 @@ impl<'a> Delayed<'a> {
             .filter(|volume| class_name_of_volume(volume) == self.class.metadata.name)
             .filter(possible);
         let kept = volumes.clone().find(|volume| self.kept(volume));
+        // A pre-bound volume is the only candidate, even if this node cannot access it.
         if kept.is_some() {
             return kept.filter(|volume| reaches(volume, node));
         }
@@ -156,7 +158,7 @@ impl<'a> Delayed<'a> {
         volumes.filter(suits).min_by_key(|volume| storage(&volume.spec.capacity))
     }
 
-    /// Whether a volume is kept for the claim (IsVolumeBoundToClaim).
+    /// Returns whether a volume is pre-bound to the claim (IsVolumeBoundToClaim).
     fn kept(&self, volume: &PersistentVolume) -> bool {
         match (&volume.spec.claim_ref, self.claim) {
             (Some(reference), Some(claim)) => {
@@ -168,8 +170,8 @@ impl<'a> Delayed<'a> {
         }
     }
 
-    /// Whether a volume can be made for the node (checkVolumeProvisions). That its provisioner runs
-    /// is supposed.
+    /// Decides whether a volume can be provisioned for the node (checkVolumeProvisions). Assumes
+    /// that the provisioner is running.
     fn provision(&self, snapshot: &Snapshot, node: &NodeState<'_>) -> Decision {
         let provisioner = self.class.provisioner.as_str();
         if provisioner.is_empty()
@@ -205,14 +207,15 @@ fn storage(resources: &ResourceList) -> Option<Quantity> {
     resources.get("storage").and_then(|text| text.try_into().ok())
 }
 
-/// Whether a node reaches a volume (CheckNodeAffinity): by its labels alone.
+/// Returns whether a volume's node affinity matches the node. Upstream checks only the node's
+/// labels, not its name (CheckNodeAffinity).
 pub(super) fn reaches(volume: &PersistentVolume, node: &NodeState<'_>) -> bool {
     let required = volume.spec.node_affinity.required.as_ref();
     required.is_none_or(|required| matches_node_labels(required, "", &node.node.metadata.labels))
 }
 
-/// Whether a class makes volumes for a node (`pkg/apis/core/v1/helper/helpers.go`,
-/// MatchTopologySelectorTerms).
+/// Returns whether a class's `allowedTopologies` include the node
+/// (`pkg/apis/core/v1/helper/helpers.go`, MatchTopologySelectorTerms).
 fn allowed(terms: &[TopologySelectorTerm], node: &NodeState<'_>) -> bool {
     let labels = &node.node.metadata.labels;
     terms.is_empty()
@@ -226,8 +229,8 @@ fn allowed(terms: &[TopologySelectorTerm], node: &NodeState<'_>) -> bool {
         })
 }
 
-/// Every bound volume must be reached from the node, and every other claim find a volume or have
-/// one made for it.
+/// Rejects a node unless it can access every bound volume, and every delayed claim can be bound or
+/// provisioned there.
 pub(super) fn filter<'a>(
     snapshot: &'a Snapshot,
     bound: &[&PersistentVolume],
@@ -424,7 +427,7 @@ mod tests {
             said(&cluster(&format!("node a\n{claims}{}{}", volume("p"), volume("q"))), two),
             ["fits"]
         );
-        // The first claim leaves the larger volume to the second one.
+        // The smaller claim leaves the larger volume for the other claim.
         let sized = |name: &str, size: &str| {
             volume(name).replace(
                 "{storageClassName: s}",
@@ -476,7 +479,7 @@ mod tests {
                 'true'}}, ",
         );
         assert_eq!(said(&cluster(&zoned(&default)), &ephemeral("")), [NOTHING, "fits"]);
-        // A StatefulSet's claim is the old one where it is there.
+        // A StatefulSet pod reuses its claim if that exists.
         let named = ephemeral("storageClassName: later")
             .replace("{name: v,", "{name: v, persistentVolumeClaim: {claimName: v-0},");
         assert_eq!(said(&snapshot, &named), [NOTHING, "fits"]);

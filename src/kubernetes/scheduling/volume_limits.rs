@@ -1,4 +1,4 @@
-//! How many volumes of a CSI driver a node takes
+//! The NodeVolumeLimits filter, which enforces each CSI driver's per-node volume limit
 //! (`pkg/scheduler/framework/plugins/nodevolumelimits/csi.go`).
 
 use std::collections::BTreeSet;
@@ -14,7 +14,7 @@ const PLUGIN: Plugin = Plugin::new("NodeVolumeLimits").for_volumes();
 /// ErrReasonMaxVolumeCountExceeded.
 pub(super) const TOO_MANY: &str = "node(s) exceed max volume count";
 
-/// Provisioners from before CSI, and the drivers that took over (`k8s.io/csi-translation-lib`;
+/// In-tree provisioners and the CSI drivers they migrated to (`k8s.io/csi-translation-lib`;
 /// isCSIMigrationOn).
 const MIGRATED: [(&str, &str); 5] = [
     ("kubernetes.io/aws-ebs", "ebs.csi.aws.com"),
@@ -24,10 +24,10 @@ const MIGRATED: [(&str, &str); 5] = [
     ("kubernetes.io/portworx-volume", "pxd.portworx.com"),
 ];
 
-/// A volume as it is attached: its driver, and a name that no other volume of the driver has.
+/// An attachable volume: its driver, and an ID that is unique within that driver.
 type Attached<'a> = (&'a str, String);
 
-/// The driver that attaches a volume; `None` where nothing does.
+/// Returns the CSI driver that handles a volume, if any.
 pub fn driver(volume: &PersistentVolume) -> Option<&str> {
     let spec = &volume.spec;
     let legacy = [
@@ -47,7 +47,7 @@ pub fn driver(volume: &PersistentVolume) -> Option<&str> {
     }
 }
 
-/// The volume that a pod's volume attaches; `None` where it attaches none.
+/// Resolves a pod's volume to an attachable volume, or `None` if it needs no attachment.
 fn attached<'a>(
     snapshot: &'a Snapshot,
     namespace: &str,
@@ -96,7 +96,7 @@ fn handle(volume: &PersistentVolume) -> String {
     }
 }
 
-/// A disk of a kind from before CSI, in the pod itself.
+/// Resolves an in-tree disk that is declared inline in the pod.
 fn inline(volume: &Volume) -> Option<Attached<'static>> {
     let ids = [
         volume.aws_elastic_block_store.as_ref().map(|disk| &disk.volume_id),
@@ -110,13 +110,13 @@ fn inline(volume: &Volume) -> Option<Attached<'static>> {
         .find_map(|(id, (_, driver))| Some((driver, format!("disk {}", id?))))
 }
 
-/// The drivers of the volumes that a pod to be placed uses, as far as these were read.
+/// Returns the CSI drivers of a pod's volumes, as far as those were read.
 pub fn drivers<'a>(snapshot: &'a Snapshot, incoming: &Incoming<'a>) -> BTreeSet<&'a str> {
     let wanted = Limits::new(snapshot, incoming).wanted;
     wanted.into_iter().map(|(driver, _)| driver).collect()
 }
 
-/// The volumes that a pod to be placed attaches.
+/// The attachable volumes of a pod being scheduled.
 pub(super) struct Limits<'a> {
     snapshot: &'a Snapshot,
     wanted: BTreeSet<Attached<'a>>,
@@ -129,8 +129,7 @@ impl<'a> Limits<'a> {
         if incoming.spec.volumes.is_empty() {
             return limits;
         }
-        // Only the claim that is made for one pod goes by its name; to find the pod takes a look at
-        // all.
+        // Only ephemeral claims are named after the pod, so skip the full pod scan without them.
         let made = incoming.spec.volumes.iter().any(|volume| volume.ephemeral.is_some());
         let pod = made.then(|| waiting(snapshot, incoming)).flatten();
         let pod = pod.map_or("", |pod| &pod.metadata.name);
@@ -143,21 +142,21 @@ impl<'a> Limits<'a> {
         limits
     }
 
-    /// Whether the pod attaches, or may attach, anything.
+    /// Returns whether the pod has, or may have, attachable volumes.
     pub(super) fn any(&self) -> bool {
         !self.wanted.is_empty() || self.unknown.is_some()
     }
 
-    /// Whether the scheduler keeps pods off nodes without a driver (checkCSIDriverOnNode), as
-    /// the driver wants.
+    /// Returns whether the driver opts in to keeping pods off nodes that lack it
+    /// (checkCSIDriverOnNode).
     fn must_be_there(&self, driver: &str) -> bool {
         let driver = self.snapshot.csi_drivers.find("", driver);
         DRIVERS_MUST_BE_THERE.holds(self.snapshot)
             && driver.is_some_and(|driver| driver.spec.prevent_pod_scheduling_if_missing)
     }
 
-    /// Volumes of the pods on the node and new ones must be no more than the node takes of each
-    /// driver. An attachment that no pod uses counts too, until it is gone.
+    /// Rejects a node if the pod's new volumes would exceed a driver's limit. A VolumeAttachment
+    /// that no pod uses also counts until it is deleted.
     pub(super) fn filter(&self, node: &NodeState<'_>) -> Decision {
         if !self.any() {
             return Decision::Fits;
@@ -279,7 +278,7 @@ mod tests {
             (format!("{two}{own}{others}{}{}", user("1", "d"), user("2", "e")), TOO_MANY),
             (format!("{two}{own}{others}{}{}", user("1", "d"), user("2", "d")), "fits"),
             (format!("{two}{own}{others}{}{}", user("1", "d"), user("2", "f")), "fits"),
-            // A volume that is there already is not counted twice.
+            // A volume that is already attached is not counted twice.
             (format!("{two}{own}{others}{}{}", user("1", "d"), user("2", "c")), "fits"),
             (format!("node a\n{own}{others}{}{}", user("1", "d"), user("2", "e")), "fits"),
             (
@@ -299,7 +298,7 @@ mod tests {
                 "? how many volumes node a takes: volumes of driver x.example are attached that \
                     no pod uses",
             ),
-            // Where it adds none it does not matter that there are too many.
+            // A node that is over its limit still fits a pod that adds no volume.
             (
                 format!(
                     "{two}{own}{others}{}attachment t {{spec: {{attacher: x.example, nodeName: a, \
@@ -320,7 +319,7 @@ mod tests {
         ] {
             assert_eq!(said(&cluster(&text), POD), [expected], "{text}");
         }
-        // What is in the pod itself.
+        // Inline volumes count too.
         let inline = |id: &str| {
             format!(
                 "{{spec: {{volumes: [{{name: v, awsElasticBlockStore: {{volumeID: {id}}}}}]}}}}"
@@ -329,7 +328,7 @@ mod tests {
         let one = node("{name: ebs.csi.aws.com, allocatable: {count: 1}}")
             + &format!("pod d/1 @a {}", inline("p"));
         assert_eq!(said(&cluster(&one), &inline("q")), [TOO_MANY]);
-        // Some can be shared, and still are attached.
+        // Shareable disks still count as attachments.
         let azure = |uri: &str| {
             format!("{{spec: {{volumes: [{{name: v, azureDisk: {{diskURI: {uri}}}}}]}}}}")
         };

@@ -1,5 +1,5 @@
-//! Claims that one pod may use at a time, and disks that one node may use
-//! (`pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go`).
+//! The VolumeRestrictions filter: ReadWriteOncePod claims, and disks that pods on one node cannot
+//! share (`pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go`).
 
 use super::{Decision, Incoming, NodeState, Placement, Plugin, Undecided};
 use crate::cluster::objects::{PersistentVolumeClaim, RadosBlockDevice, Volume};
@@ -13,7 +13,7 @@ pub(super) const DISK_CONFLICT: &str = "node(s) had no available disk";
 pub(super) const IN_USE: &str = "node(s) unavailable due to PersistentVolumeClaim with \
     ReadWriteOncePod access mode already in-use by another pod";
 
-/// What a pod's volumes share with others.
+/// The volumes of a pod that can conflict with those of other pods.
 pub(super) struct Restrictions<'a> {
     disks: Vec<&'a Volume>,
     claims: Decision,
@@ -33,8 +33,7 @@ impl<'a> Restrictions<'a> {
         }
     }
 
-    /// Looks for another pod that uses a ReadWriteOncePod claim and has a node; a terminating one
-    /// still does.
+    /// Checks whether another scheduled pod uses a ReadWriteOncePod claim. Terminating pods count.
     pub(super) fn claim(&mut self, placement: &Placement<'_>, claim: &PersistentVolumeClaim) {
         if !claim.spec.access_modes.iter().any(|mode| mode == "ReadWriteOncePod") {
             return;
@@ -53,7 +52,7 @@ impl<'a> Restrictions<'a> {
         }
     }
 
-    /// Whether it passes every node.
+    /// Returns whether the filter passes every node.
     pub(super) fn passes_all(&self) -> bool {
         self.disks.is_empty() && self.claims == Decision::Fits
     }
@@ -67,7 +66,7 @@ impl<'a> Restrictions<'a> {
     }
 }
 
-/// Whether two volumes are one disk that cannot be used twice (isVolumeConflict).
+/// Returns whether two volumes refer to the same disk and cannot share it (isVolumeConflict).
 fn conflict(one: &Volume, other: &Volume) -> bool {
     let pool = |device: &RadosBlockDevice| match device.pool.as_str() {
         "" => "rbd".to_owned(),

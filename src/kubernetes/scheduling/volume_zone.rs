@@ -1,4 +1,4 @@
-//! Zone labels of volumes, which old ones have instead of node affinity
+//! The VolumeZone filter, for old volumes that have zone labels instead of node affinity
 //! (`pkg/scheduler/framework/plugins/volumezone/volume_zone.go`).
 
 use super::{Decision, NodeState, Plugin};
@@ -9,7 +9,7 @@ const PLUGIN: Plugin = Plugin::new("VolumeZone").for_volumes();
 /// ErrReasonConflict.
 pub(super) const ZONE_CONFLICT: &str = "node(s) had no available volume zone";
 
-/// Labels of zones and regions, and the name that each has today.
+/// Zone and region labels, each with its current name.
 const LABELS: [(&str, &str); 4] = [
     ("failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone"),
     ("failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region"),
@@ -17,8 +17,8 @@ const LABELS: [(&str, &str); 4] = [
     ("topology.kubernetes.io/region", "topology.kubernetes.io/region"),
 ];
 
-/// The node must have one of the zones that each volume is labelled with; a node without any such
-/// label is not asked.
+/// Rejects a node outside the zones on a volume's labels. A node without any zone or region label
+/// always passes.
 pub(super) fn filter(volumes: &[&PersistentVolume], node: &NodeState<'_>) -> Decision {
     let labels = &node.node.metadata.labels;
     if !LABELS.iter().any(|(label, _)| labels.contains_key(*label)) {
@@ -30,7 +30,7 @@ pub(super) fn filter(volumes: &[&PersistentVolume], node: &NodeState<'_>) -> Dec
                 return true;
             };
             let zones: Vec<&str> = zones.split("__").map(str::trim).collect();
-            // A label with an empty zone is not understood, and so ignored.
+            // Upstream fails to parse a label with an empty zone, and ignores it.
             zones.contains(&"")
                 || labels
                     .get(*label)

@@ -1,7 +1,6 @@
-//! The volumes of a pod that is to be placed, and what their claims are bound to: what the
-//! scheduler's volume plugins look up before they look at a node
-//! (`pkg/scheduler/framework/plugins/{volumerestrictions,volumebinding,volumezone}`, PreFilter).
-//! What they then say of each node is in a file for each.
+//! Resolves a pod's volumes to claims and PersistentVolumes, as the PreFilter step of the volume
+//! plugins does (`pkg/scheduler/framework/plugins/{volumerestrictions,volumebinding,volumezone}`).
+//! The per-node checks are in one file per plugin.
 
 use super::volume_binding::{self, Delayed};
 use super::volume_limits::{Limits, driver};
@@ -14,35 +13,35 @@ use crate::cluster::objects::{
 };
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
-/// A claim of this class name, on old objects (`k8s.io/api/core/v1/types.go`,
+/// Legacy annotation for the storage class name (`k8s.io/api/core/v1/types.go`,
 /// BetaStorageClassAnnotation).
 const CLASS: &str = "volume.beta.kubernetes.io/storage-class";
 
-/// The class of claims that name none (`pkg/volume/util/storageclass.go`).
+/// Annotations that mark the default StorageClass (`pkg/volume/util/storageclass.go`).
 const DEFAULT_CLASS: [&str; 2] = [
     "storageclass.kubernetes.io/is-default-class",
     "storageclass.beta.kubernetes.io/is-default-class",
 ];
 
-/// The binding of a claim is complete (`k8s.io/component-helpers/storage/volume/pv_helpers.go`,
-/// AnnBindCompleted).
+/// Annotation that marks a claim's binding as complete
+/// (`k8s.io/component-helpers/storage/volume/pv_helpers.go`, AnnBindCompleted).
 const BIND_COMPLETED: &str = "pv.kubernetes.io/bind-completed";
 
 const UNBOUND: &str = "pod has unbound immediate PersistentVolumeClaims";
 
-/// The class that a claim names (GetPersistentVolumeClaimClass).
+/// Returns a claim's storage class name (GetPersistentVolumeClaimClass).
 pub(super) fn class_name(claim: &PersistentVolumeClaim) -> &str {
     let own = claim.spec.storage_class_name.as_deref();
     claim.metadata.annotations.text(CLASS).or(own).unwrap_or_default()
 }
 
-/// The class that a volume names (GetPersistentVolumeClass).
+/// Returns a volume's storage class name (GetPersistentVolumeClass).
 pub(super) fn class_name_of_volume(volume: &PersistentVolume) -> &str {
     volume.metadata.annotations.text(CLASS).unwrap_or(&volume.spec.storage_class_name)
 }
 
-/// The class of a claim that is still to be made: the newest default one where it names none
-/// (`pkg/volume/util/storageclass.go`, GetDefaultClass).
+/// Returns the class of a claim that is yet to be created. If it names none, that is the newest
+/// default class (`pkg/volume/util/storageclass.go`, GetDefaultClass).
 pub(super) fn class_of_new<'a>(
     snapshot: &'a Snapshot,
     spec: &PersistentVolumeClaimSpec,
@@ -58,35 +57,36 @@ pub(super) fn class_of_new<'a>(
     Ok(classes.rev().max_by_key(|class| class.metadata.creation_timestamp))
 }
 
-/// Whether a claim's binding is complete (isPVCFullyBound); files may lack the annotation, but not
-/// the phase.
+/// Returns whether a claim is fully bound (isPVCFullyBound). The phase is also accepted, because
+/// manifests may omit the annotation.
 pub(super) fn bound(claim: &PersistentVolumeClaim) -> bool {
     !claim.spec.volume_name.is_empty()
         && (claim.metadata.annotations.contains_key(BIND_COMPLETED)
             || claim.status.phase == "Bound")
 }
 
-/// The pod that waits for a node, if it is one, and not a template (which has no name yet).
+/// Returns the unscheduled snapshot pod that `incoming` refers to, or `None` if it comes from a
+/// template and has no name yet.
 pub(super) fn waiting<'a>(snapshot: &'a Snapshot, incoming: &Incoming<'a>) -> Option<&'a Pod> {
     let pods = snapshot.pods.seen().iter();
     pods.filter(|pod| pod.node().is_none())
         .find(|pod| std::ptr::eq(&raw const *pod.spec, std::ptr::from_ref(incoming.spec)))
 }
 
-/// What a volume goes by.
+/// The claim behind a pod's volume.
 enum Source<'a> {
-    /// A claim that is there.
+    /// An existing claim.
     Claim(&'a PersistentVolumeClaim),
-    /// A claim that is made for the pod.
+    /// A claim that will be created for the pod.
     Made(&'a PersistentVolumeClaimSpec),
-    /// A claim that is not there; in the scheduler's words.
+    /// A claim that does not exist. Holds the scheduler's message.
     Missing(String),
-    /// A claim of which something is not known.
+    /// A claim whose state is unknown.
     Unknown(Undecided),
 }
 
 impl<'a> Source<'a> {
-    /// `None` for a volume without a claim.
+    /// Resolves a volume's claim, or returns `None` if it has none.
     fn of(snapshot: &'a Snapshot, incoming: &Incoming<'a>, volume: &'a Volume) -> Option<Self> {
         let template =
             volume.ephemeral.as_ref().map(|ephemeral| &ephemeral.volume_claim_template.spec);
@@ -105,7 +105,7 @@ impl<'a> Source<'a> {
             )),
             (Ok(None), Some(template)) => Self::Made(template),
             (Ok(None), None) => Self::Missing(format!("persistentvolumeclaim {name:?} not found")),
-            // Its StatefulSet waits until it is gone
+            // The StatefulSet controller waits until the old claim is gone
             // (`pkg/controller/statefulset/stateful_pod_control.go`).
             (Ok(Some(claim)), Some(_)) if claim.metadata.terminating() => Self::Unknown(
                 format!("when claim {name}, which is being deleted, is recreated").into(),
@@ -115,10 +115,10 @@ impl<'a> Source<'a> {
     }
 }
 
-/// The volumes of a pod that is to be placed.
+/// PreFilter state for a pod's volumes.
 pub(super) struct PodVolumes<'a> {
     snapshot: &'a Snapshot,
-    /// What is said before a node is looked at.
+    /// The PreFilter result.
     before: Decision,
     bound: Vec<&'a PersistentVolume>,
     delayed: Vec<Delayed<'a>>,
@@ -127,7 +127,7 @@ pub(super) struct PodVolumes<'a> {
 }
 
 impl<'a> PodVolumes<'a> {
-    /// Looks the claims up.
+    /// Resolves the pod's claims.
     pub(super) fn new(placement: &Placement<'a>, incoming: &Incoming<'a>) -> Self {
         let snapshot = placement.snapshot;
         let mut volumes = Self {
@@ -231,7 +231,7 @@ impl<'a> PodVolumes<'a> {
         }
     }
 
-    /// What is said before a node is looked at, so of every node.
+    /// Returns the PreFilter result, which applies to every node.
     pub(super) fn before(&self) -> Decision {
         self.before.clone()
     }
@@ -246,7 +246,7 @@ impl<'a> Filter<'a> for PodVolumes<'a> {
         NodeSet::first_of(if none { 0 } else { placement.size() })
     }
 
-    /// What the plugins say of a node, in their order.
+    /// Runs the volume plugins on a node, in scheduler order.
     fn filter(&self, node: &NodeState<'a>) -> Decision {
         let plugins: [&dyn Fn() -> Decision; 4] = [
             &|| self.restrictions.filter(node),
@@ -258,18 +258,18 @@ impl<'a> Filter<'a> for PodVolumes<'a> {
     }
 }
 
-/// A claim's volume that is attached to one node at a time.
+/// A volume that can be attached to only one node at a time.
 #[derive(Clone, Copy, Debug)]
 pub struct SingleNode<'a> {
     pub volume: &'a PersistentVolume,
     pub driver: &'a str,
-    /// Whether it is certain that the driver attaches volumes to nodes (`attachRequired`).
+    /// Whether the driver is known to require attachment (`attachRequired`).
     pub certain: bool,
 }
 
-/// The volume of a claim, if it has to leave one node before another one can use it
-/// (`pkg/controller/volume/attachdetach/reconciler/reconciler.go`, Multi-Attach). A volume that
-/// only its own node reaches is none, nor is one of a driver that attaches nothing.
+/// Returns a claim's volume if it must be detached from one node before another can use it
+/// (`pkg/controller/volume/attachdetach/reconciler/reconciler.go`, Multi-Attach). Node-local
+/// volumes and drivers that need no attachment are excluded.
 pub fn single_node<'a>(
     snapshot: &'a Snapshot,
     claim: &PersistentVolumeClaim,
@@ -288,7 +288,7 @@ pub fn single_node<'a>(
     Some(SingleNode { volume, driver, certain })
 }
 
-/// The lists of storage that a pod's placement hangs on and that were not read.
+/// Returns the storage lists that scheduling this pod needs, but that were not read.
 pub fn storage_unread(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec<NotRead> {
     let snapshot = placement.snapshot;
     let volumes = PodVolumes::new(placement, incoming);

@@ -1,10 +1,11 @@
-//! Jobs: an evicted pod counts as failed and is replaced, until the Job has failed too often.
+//! The Job controller, which counts an evicted pod as failed and replaces it until the backoff
+//! limit is reached.
 //!
 //! Follows `k8s.io/kubernetes/pkg/controller/job/job_controller.go` (`syncJob`, `manageJob`,
-//! `isPodFailed`, `onlyReplaceFailedPods`), `pod_failure_policy.go` and `indexed_job_utils.go`
-//! (`isIndexFailed`) beside it.
+//! `isPodFailed`, `onlyReplaceFailedPods`), and `pod_failure_policy.go` and `indexed_job_utils.go`
+//! (`isIndexFailed`) in the same package.
 //!
-//! A process that ends with code 0 when it is told to stop has succeeded; that is not foreseen.
+//! A process that exits with code 0 on SIGTERM counts as succeeded upstream. That is not predicted.
 
 use super::When;
 use crate::cluster::objects::{Job, OnExitCodes, Pod, PodFailurePolicyRule, SelectorOperator};
@@ -12,17 +13,18 @@ use crate::cluster::objects::{Job, OnExitCodes, Pod, PodFailurePolicyRule, Selec
 /// The finalizer that a Job's pods carry until the Job controller has counted them.
 pub const TRACKING_FINALIZER: &str = "batch.kubernetes.io/job-tracking";
 
-/// Failures of a pod's index before this pod, where they are counted per index.
+/// Annotation with the number of earlier failures of the pod's index, set with
+/// `backoffLimitPerIndex`.
 pub const INDEX_FAILURES: &str = "batch.kubernetes.io/job-index-failure-count";
 
-/// The controller of Kubernetes itself, as `spec.managedBy` names it.
+/// The `spec.managedBy` value of the built-in Job controller.
 const JOB_CONTROLLER: &str = "kubernetes.io/job-controller";
 
-/// Exit codes of a process that is told to stop, or killed when it does not.
+/// Exit codes after SIGTERM and SIGKILL.
 const STOPPED: [i64; 2] = [143, 137];
 
-/// Wanted pods at a time; `None` where a Job leaves what runs alone and makes nothing, as one of
-/// its pods has succeeded.
+/// Returns the desired number of active pods. Returns `None` for a Job without `completions` once a
+/// pod has succeeded, since it then lets running pods finish and creates no more.
 pub fn wanted(job: &Job) -> Option<i64> {
     let parallelism = job.spec.parallelism.unwrap_or(1);
     match job.spec.completions {
@@ -32,19 +34,20 @@ pub fn wanted(job: &Job) -> Option<i64> {
     }
 }
 
-/// When a pod is replaced: by default at once, else once it has failed (`onlyReplaceFailedPods`,
-/// `IsPodTerminating`). `may_wait` tells whether the server knows `podReplacementPolicy`.
+/// Returns when a pod is replaced: immediately by default, or only after it has failed
+/// (`onlyReplaceFailedPods`, `IsPodTerminating`). `may_wait` is whether the server supports
+/// `podReplacementPolicy`.
 pub fn when(job: &Job, may_wait: bool) -> When {
     let policy = may_wait && job.spec.pod_replacement_policy.as_deref() == Some("Failed");
     if policy || job.spec.pod_failure_policy.is_some() { When::AfterEnd } else { When::AtOnce }
 }
 
-/// Whether another controller than that of Kubernetes runs it.
+/// Returns `spec.managedBy` if it names an external controller.
 pub fn foreign(job: &Job) -> Option<&str> {
     job.spec.managed_by.as_deref().filter(|name| *name != JOB_CONTROLLER)
 }
 
-/// Why it creates nothing, whatever it loses.
+/// Returns the reason if the Job will create no more pods.
 pub fn idle(job: &Job) -> Option<&'static str> {
     let is = |kinds: [&str; 2]| {
         let conditions = &job.status.conditions;
@@ -65,21 +68,21 @@ pub fn idle(job: &Job) -> Option<&'static str> {
     }
 }
 
-/// What the loss of a pod is to its Job, from harmless to worst.
+/// The effect of losing a pod on its Job, from least to most severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Judgement {
-    /// It does not count.
+    /// The failure is not counted.
     Ignored,
-    /// It counts as a failure.
+    /// The failure counts toward the backoff limit.
     Counted,
-    /// The index of the pod has failed.
+    /// The pod's index fails.
     FailsIndex,
-    /// The Job has failed.
+    /// The whole Job fails.
     FailsJob,
 }
 
-/// What the loss of a pod is to the Job: as it most likely ends, and at worst, where a rule on exit
-/// codes could match. `evicted` tells an eviction, which leaves the condition `DisruptionTarget`,
+/// Returns the likely and the worst-case effect of losing a pod. They differ if an exit code rule
+/// could match. `evicted` distinguishes an eviction, which sets the `DisruptionTarget` condition,
 /// from a plain deletion.
 pub fn judgements(job: &Job, evicted: bool) -> (Judgement, Judgement) {
     let Some(policy) = &job.spec.pod_failure_policy else {
@@ -108,7 +111,7 @@ pub fn judgements(job: &Job, evicted: bool) -> (Judgement, Judgement) {
     (by_condition, worst)
 }
 
-/// Whether a rule on exit codes matches one, in some container.
+/// Returns whether an exit code rule matches this code in some container.
 fn names(codes: &OnExitCodes, code: i64) -> bool {
     match codes.operator {
         SelectorOperator::In => codes.values.contains(&code),
@@ -117,7 +120,7 @@ fn names(codes: &OnExitCodes, code: i64) -> bool {
     }
 }
 
-/// Whether a rule matches the conditions that a removed pod ends with.
+/// Returns whether a rule matches the final conditions of a removed pod.
 fn matches_condition(rule: &PodFailurePolicyRule, evicted: bool) -> bool {
     rule.on_pod_conditions.iter().any(|pattern| {
         let wanted = if pattern.status.is_empty() { "True" } else { &pattern.status };
@@ -130,13 +133,14 @@ fn matches_condition(rule: &PodFailurePolicyRule, evicted: bool) -> bool {
     })
 }
 
-/// How many more pods may fail before the Job does.
+/// Returns how many more pods can fail without failing the Job.
 pub fn failures_left(job: &Job) -> i64 {
+    // `backoffLimit` defaults to 6, or to the maximum when `backoffLimitPerIndex` is set.
     let without = if job.spec.backoff_limit_per_index.is_some() { i64::from(i32::MAX) } else { 6 };
     job.spec.backoff_limit.unwrap_or(without) - job.status.failed
 }
 
-/// Whether so many lost pods, so judged, end the Job as failed.
+/// Returns whether losing `lost` pods with this effect fails the Job.
 pub fn fails(job: &Job, judgement: Judgement, lost: i64) -> bool {
     match judgement {
         Judgement::Ignored => false,
@@ -145,8 +149,8 @@ pub fn fails(job: &Job, judgement: Judgement, lost: i64) -> bool {
     }
 }
 
-/// Whether the index of a lost pod, so judged, is given up: nothing replaces the pod, and the Job
-/// fails once the others are done.
+/// Returns whether losing the pod fails its index. The pod is then not replaced, and the Job fails
+/// once the other indexes finish.
 pub fn gives_up_index(job: &Job, pod: &Pod, judgement: Judgement) -> bool {
     let Some(limit) = job.spec.backoff_limit_per_index else {
         return false;
@@ -155,7 +159,7 @@ pub fn gives_up_index(job: &Job, pod: &Pod, judgement: Judgement) -> bool {
         || judgement == Judgement::Counted && index_failures(pod) >= limit
 }
 
-/// How often the index of a pod has failed before it.
+/// Returns the number of earlier failures of the pod's index.
 pub fn index_failures(pod: &Pod) -> i64 {
     pod.metadata.annotations.get(INDEX_FAILURES).and_then(|text| text.parse().ok()).unwrap_or(0)
 }

@@ -1,4 +1,7 @@
-//! Who recreates a pod: one file per kind of owner.
+//! Workload controllers: whether, when and from which template a lost pod is recreated.
+//!
+//! [`owner`] resolves a pod's controller, and [`key`] names its top-level workload. Each submodule
+//! models the replacement rules of one controller.
 
 pub mod job;
 pub mod replica_set;
@@ -11,26 +14,23 @@ use crate::cluster::snapshot::{NotRead, Object, Snapshot};
 
 use super::selectors;
 
-/// The controller of a pod, resolved.
+/// A pod's resolved controller.
 #[derive(Clone, Debug)]
 pub enum Owner<'a> {
     /// The pod has no controller.
     Bare,
-    /// A ReplicaSet or ReplicationController, and the Deployment above it.
+    /// A ReplicaSet or ReplicationController, with its parent Deployment if it has one.
     ReplicaSet {
         set: &'a ReplicaSet,
-        /// Its kind: `ReplicaSet` or `ReplicationController`.
+        /// `ReplicaSet` or `ReplicationController`.
         kind: &'static str,
         /// The Deployment that owns the set.
         deployment: Option<&'a Deployment>,
     },
-    /// A StatefulSet.
     StatefulSet(&'a StatefulSet),
-    /// A Job.
     Job(&'a Job),
-    /// A DaemonSet.
     DaemonSet(&'a DaemonSet),
-    /// A kind that Kubernetes itself does not have.
+    /// A controller of a kind that is not built in.
     Custom(&'a OwnerReference),
     /// The controller no longer exists.
     Gone(&'a OwnerReference),
@@ -41,15 +41,15 @@ pub enum Owner<'a> {
 /// When the replacement of an evicted pod is created.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum When {
-    /// As soon as the old pod is terminating.
+    /// As soon as the old pod starts terminating.
     AtOnce,
-    /// Once the old pod has ended, though a finalizer may keep its object.
+    /// Once the old pod has stopped, even if a finalizer keeps its object.
     AfterEnd,
     /// Once the old pod's object is gone.
     AfterGone,
 }
 
-/// The name of a workload: the topmost controller that a person would name.
+/// The identity of a top-level workload, such as a Deployment rather than its ReplicaSet.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct WorkloadKey {
     /// Kind, such as `Deployment`.
@@ -59,7 +59,7 @@ pub struct WorkloadKey {
 }
 
 impl WorkloadKey {
-    /// The name of a Deployment.
+    /// Returns the key of a Deployment.
     pub fn of(deployment: &Deployment) -> Self {
         Self {
             kind: "Deployment".to_owned(),
@@ -68,7 +68,7 @@ impl WorkloadKey {
         }
     }
 
-    /// `kind/name`, as kubectl takes it.
+    /// Returns `kind/name`, as kubectl accepts it.
     pub fn reference(&self) -> String {
         format!("{}/{}", self.kind.to_lowercase(), self.name)
     }
@@ -80,7 +80,7 @@ impl std::fmt::Display for WorkloadKey {
     }
 }
 
-/// Whether two pods were made from one template.
+/// Returns whether two pods were created from the same template.
 pub fn same_template(one: &Pod, other: &Pod) -> bool {
     one.metadata.controller() == other.metadata.controller()
         && stateful_set::revision(one) == stateful_set::revision(other)
@@ -124,8 +124,8 @@ pub fn owner<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Owner<'a> {
     }
 }
 
-/// The workload of a pod that a person would name; `None` for a bare pod. Where ReplicaSets were
-/// not read, its Deployment is told by its selector and by what the set is called after.
+/// Returns a pod's top-level workload, or `None` for a bare pod. If ReplicaSets were not read, the
+/// Deployment is inferred from its selector and the ReplicaSet's name.
 pub fn key(snapshot: &Snapshot, pod: &Pod) -> Option<WorkloadKey> {
     let namespace = pod.metadata.namespace.as_str();
     let owner = owner(snapshot, pod);
@@ -145,8 +145,7 @@ pub fn key(snapshot: &Snapshot, pod: &Pod) -> Option<WorkloadKey> {
     }
 }
 
-/// An owner that was found by name and is the one meant: an object of the same name and another UID
-/// is another one.
+/// Converts a lookup by name into an owner. An object with a different UID is not the owner.
 fn resolved<'a, T: Object>(
     found: Result<Option<&'a T>, NotRead>,
     reference: &'a OwnerReference,
@@ -166,7 +165,7 @@ fn resolved<'a, T: Object>(
 }
 
 impl<'a> Owner<'a> {
-    /// The workload that a person would name; `None` for a bare pod.
+    /// Returns the top-level workload, or `None` for a bare pod.
     pub fn key(&self, namespace: &str) -> Option<WorkloadKey> {
         let key = |kind: &str, name: &str| {
             Some(WorkloadKey {
@@ -190,8 +189,8 @@ impl<'a> Owner<'a> {
         }
     }
 
-    /// Whether it is being deleted: then it makes no pods any more (`syncReplicaSet`,
-    /// `updateStatefulSet`, `manageJob`).
+    /// Returns whether the controller is being deleted, in which case it creates no more pods
+    /// (`syncReplicaSet`, `updateStatefulSet`, `manageJob`).
     pub fn terminating(&self) -> bool {
         match self {
             Self::ReplicaSet { set, .. } => set.metadata.terminating(),
@@ -202,7 +201,7 @@ impl<'a> Owner<'a> {
         }
     }
 
-    /// The template of its pods.
+    /// Returns the controller's pod template.
     pub fn template(&self) -> Option<&'a PodTemplate> {
         match self {
             Self::ReplicaSet { set, .. } => Some(&set.spec.template),
@@ -213,7 +212,8 @@ impl<'a> Owner<'a> {
         }
     }
 
-    /// How many pods the workload as a whole wants: a Deployment's number, where it has one.
+    /// Returns the top-level workload's desired pod count, which is the Deployment's if there is
+    /// one.
     pub fn workload_wanted(&self) -> Option<i64> {
         match self {
             Self::ReplicaSet { deployment: Some(deployment), .. } => {
@@ -223,7 +223,7 @@ impl<'a> Owner<'a> {
         }
     }
 
-    /// How many pods it wants at a time.
+    /// Returns the controller's own desired pod count.
     pub fn wanted(&self) -> Option<i64> {
         match self {
             Self::ReplicaSet { set, .. } => Some(replica_set::wanted(set)),

@@ -1,7 +1,8 @@
-//! StatefulSets: the same name again, only once the old object is gone.
+//! The StatefulSet controller, which recreates a pod under the same name once the old object is
+//! gone.
 //!
 //! Follows `k8s.io/kubernetes/pkg/controller/statefulset/stateful_set_control.go`
-//! (`processReplica`, `updateStatefulSet`) and `stateful_set_utils.go` beside it
+//! (`processReplica`, `updateStatefulSet`) and `stateful_set_utils.go` in the same package
 //! (`podInOrdinalRange`, `newVersionedStatefulSetPod`).
 
 use crate::cluster::objects::{
@@ -10,52 +11,55 @@ use crate::cluster::objects::{
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::versions::UNREADY_UPDATED_FIRST;
 
-/// The label that tells a pod's revision.
+/// Label that holds a pod's revision.
 const REVISION: &str = "controller-revision-hash";
 
-/// Wanted pods.
+/// Returns the desired replica count.
 pub fn wanted(set: &StatefulSet) -> i64 {
     set.spec.replicas.unwrap_or(1)
 }
 
-/// Whether pods are created one after the other: with `OrderedReady`, a lower ordinal that is
-/// missing, terminating or not Ready holds back all higher ones.
+/// Returns whether the policy is `OrderedReady`, under which a missing, terminating or unready pod
+/// blocks the creation of all higher ordinals.
 pub fn ordered(set: &StatefulSet) -> bool {
     set.spec.pod_management_policy != "Parallel"
 }
 
-/// The ordinal in a pod's name.
+/// Parses the ordinal from a pod name.
 pub fn ordinal(pod: &str) -> Option<i64> {
     pod.rsplit_once('-').and_then(|(_, ordinal)| ordinal.parse().ok())
 }
 
-/// How many ordinals there are below one.
+/// Returns an ordinal's offset from `spec.ordinals.start`.
 pub fn below(set: &StatefulSet, ordinal: i64) -> i64 {
     ordinal.saturating_sub(set.spec.ordinals.start)
 }
 
-/// Whether a pod of this name is wanted: its ordinal is one of those that the set has.
+/// Returns whether the named pod's ordinal is within the set's desired range.
 pub fn wants(set: &StatefulSet, pod: &str) -> bool {
     ordinal(pod).is_some_and(|ordinal| (0..wanted(set)).contains(&below(set, ordinal)))
 }
 
-/// Whether its template has changed, and a rollout has not reached all of its pods.
+/// Returns whether a rollout is incomplete, so that not all pods have the latest template.
 pub fn rolls(set: &StatefulSet) -> bool {
     let StatefulSetStatus { current_revision, update_revision, .. } = &set.status;
     !update_revision.is_empty() && current_revision != update_revision
 }
 
-/// What the next pod of a name is made from.
+/// The template revision from which a pod is recreated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Made {
+    /// The template in the spec (`updateRevision`).
     ByTemplate,
-    /// The one before it, which nobody reads: only a pod shows it.
+    /// The previous template (`currentRevision`). It is not read, so only an existing pod shows it.
     ByOlderTemplate,
 }
 
-/// By which template a pod is made again (newVersionedStatefulSetPod): where a rollout goes on, or
-/// is stuck, only ordinals below its partition keep the old one; without a partition, those below
-/// the number of the others that have it. With `OnDelete` the deletion is the update.
+/// Returns the revision from which a pod is recreated (newVersionedStatefulSetPod).
+///
+/// During a rollout, including a stuck one, only ordinals below the partition keep the old
+/// template. Without a partition, the cutoff is the number of other pods that still have the old
+/// template. With `OnDelete`, deleting a pod always updates it.
 pub fn made_again(snapshot: &Snapshot, set: &StatefulSet, pod: &Pod) -> Made {
     let strategy = &set.spec.update_strategy;
     if !rolls(set) || strategy.kind == "OnDelete" {
@@ -63,7 +67,7 @@ pub fn made_again(snapshot: &Snapshot, set: &StatefulSet, pod: &Pod) -> Made {
     }
     let partition = match strategy.rolling_update.partition {
         Some(partition) => partition,
-        // What comes back by the old template is not Ready at first, and so updated at once
+        // A pod recreated from the old template starts unready, so it is updated immediately
         // (updateStatefulSetAfterInvariantEstablished).
         None if !ordered(set) && UNREADY_UPDATED_FIRST.holds(snapshot) => 0,
         None => set.status.current_replicas.saturating_sub(leaving_with(snapshot, set, pod)),
@@ -74,7 +78,7 @@ pub fn made_again(snapshot: &Snapshot, set: &StatefulSet, pod: &Pod) -> Made {
     }
 }
 
-/// How many of a set's pods by the old template are on the node of one of them: they go together.
+/// Counts this pod and the set's old-revision pods on its node, which are evicted together.
 fn leaving_with(snapshot: &Snapshot, set: &StatefulSet, pod: &Pod) -> i64 {
     let siblings = snapshot.pods.seen_in(&pod.metadata.namespace).iter();
     let leaving = siblings.filter(|other| {
@@ -86,7 +90,7 @@ fn leaving_with(snapshot: &Snapshot, set: &StatefulSet, pod: &Pod) -> i64 {
     i64::try_from(leaving.count()).unwrap_or(i64::MAX).saturating_add(1)
 }
 
-/// Whether a pod was made by the template that makes the next one of a name.
+/// Returns whether a pod was created from the given revision.
 pub fn shows(set: &StatefulSet, made: Made, pod: &Pod) -> bool {
     let revision = match made {
         Made::ByTemplate => &set.status.update_revision,
@@ -95,13 +99,13 @@ pub fn shows(set: &StatefulSet, made: Made, pod: &Pod) -> bool {
     revision.is_empty() || self::revision(pod).is_none_or(|own| own == revision)
 }
 
-/// The revision of the template that made a pod.
+/// Returns the revision from which a pod was created.
 pub fn revision(pod: &Pod) -> Option<&str> {
     pod.metadata.labels.text(REVISION)
 }
 
-/// Gives a pod of this name the claims that are its own. A claim takes the place of a volume of its
-/// name (`updateStorage` in `stateful_set_utils.go`).
+/// Adds the volumes for the named pod's `volumeClaimTemplates`. Each replaces any volume of the
+/// same name (`updateStorage` in `stateful_set_utils.go`).
 pub fn add_claims(set: &StatefulSet, pod: &str, spec: &mut PodSpec) {
     let claims = &set.spec.volume_claim_templates;
     spec.volumes.retain(|volume| !claims.iter().any(|claim| claim.metadata.name == volume.name));
