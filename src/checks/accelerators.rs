@@ -8,6 +8,9 @@ use crate::catalog::operators;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{APPLIED, HorizontalPodAutoscaler, Node, Pod, SETS_REPLICAS};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::accelerators::{
+    AcceleratorCount, AcceleratorNode, AcceleratorStatus, AcceleratorWorkload, Accelerators,
+};
 use crate::document::codes::Code;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
@@ -19,9 +22,6 @@ use crate::gpustack::models;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::scheduling::{NodeState, Placement, requests};
 use crate::kubernetes::workloads;
-use crate::render::accelerators::{
-    AcceleratorCount, AcceleratorNode, AcceleratorStatus, AcceleratorWorkload, Accelerators,
-};
 use crate::simulation::before::Before;
 
 use super::assessed::{Request, header, view};

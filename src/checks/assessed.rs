@@ -10,13 +10,13 @@ use crate::document::finding::{
     Certainty, Finding, MissingRight, NotAssessed, ObjectRef, Remedy, Severity, Verdict,
 };
 use crate::document::gap::Gap;
+use crate::document::header::{API_VERSION, ClusterInfo, Header, InstallInfo};
 use crate::document::kubectl::Kubectl;
-use crate::document::preflight::{API_VERSION, ClusterInfo, Header, InstallInfo};
 use crate::document::provided::Provided;
+use crate::document::view::View;
 use crate::document::words::{NAMED, some_of};
 use crate::gpustack::install::Install;
 use crate::kubernetes::versions;
-use crate::render::view::View;
 
 use super::{finding, object};
 

@@ -7,13 +7,13 @@ use std::collections::BTreeSet;
 use crate::cluster::objects::Node;
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::codes::Code;
+use crate::document::control_plane::{
+    ControlPlaneNode, ControlPlaneStatus, Members, Reboot, StoreInfo,
+};
 use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity, Verdict};
 use crate::document::gap::Gap;
 use crate::document::kubectl::Kubectl;
 use crate::kubernetes::control_plane::{self, ControlPlane, Store, host, node_at};
-use crate::render::control_plane::{
-    ControlPlaneNode, ControlPlaneStatus, Members, Reboot, StoreInfo,
-};
 
 use super::assessed::{Request, Told, header, sort, unknowns, view};
 use super::{finding, listed, object};

@@ -7,13 +7,13 @@ use crate::cluster::snapshot::{Reason, Snapshot};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::gap::Gap;
+use crate::document::leases::{
+    LeaseHolder, LeaseRow, LeaseStatus, Leases, MissingLease, NoSuccessor,
+};
+use crate::document::placement::ReplicaState;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
 use crate::kubernetes::leases::{self, Holder, HolderForm};
-use crate::render::leases::{
-    LeaseHolder, LeaseRow, LeaseStatus, Leases, MissingLease, NoSuccessor,
-};
-use crate::render::placement::ReplicaState;
 
 use super::assessed::{Request, header, no_install, view};
 use super::standing::facts::{Facts, FoundElection, Workload};

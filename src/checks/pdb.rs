@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::snapshot::Snapshot;
+use crate::document::budgets::{BudgetRow, BudgetStatus, Budgets, ComponentBudgets, PodBudgets};
 use crate::document::gap::Gap;
 use crate::gpustack::install::Install;
 use crate::kubernetes::allowance::{Ever, Review};
-use crate::render::budgets::{BudgetRow, BudgetStatus, Budgets, ComponentBudgets, PodBudgets};
 
 use super::assessed::{Request, header, no_install, view};
 use super::budgets::demand;

@@ -5,15 +5,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::cluster::objects::{DaemonSet, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::gap::Gap;
+use crate::document::placement::{
+    ComponentPlacement, Components, DaemonSetCount, ElectionState, Leadership, LossOfNode,
+    LossOfZone, NodeState, Placement, Replica,
+};
 use crate::gpustack::components::Loss;
 use crate::gpustack::install::Install;
 use crate::kubernetes::called::{self, Answering, CalledKind};
 use crate::kubernetes::leases::{self, Holder};
 use crate::kubernetes::surge::Surge;
-use crate::render::placement::{
-    ComponentPlacement, Components, DaemonSetCount, ElectionState, Leadership, LossOfNode,
-    LossOfZone, NodeState, Placement, Replica,
-};
 
 use super::assessed::{Request, header, view};
 use super::leases::{gap_after_loss, standbys};

@@ -7,9 +7,9 @@ use crate::checks::control_plane;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{Scope, Snapshot};
+use crate::document::control_plane::ControlPlaneStatus;
 use crate::document::finding::Verdict;
 use crate::gpustack::install::Found;
-use crate::render::control_plane::ControlPlaneStatus;
 
 use crate::commands::common::answer::{Given, Question};
 use crate::commands::common::failure::Failure;

@@ -19,6 +19,7 @@ use crate::commands::common::nodes;
 use crate::commands::common::output::print;
 use crate::commands::reading;
 use crate::document::accepted::Accepted;
+use crate::document::drain_report::{Cordon, DrainReport, Outcome};
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::Verdict;
 use crate::document::kubectl;
@@ -27,7 +28,6 @@ use crate::document::preflight::DrainPreflight;
 use crate::gpustack::install;
 use crate::inference;
 use crate::kubernetes::drain::DrainFlags;
-use crate::render::drain_report::{Cordon, DrainReport, Outcome};
 use crate::text::shell::shown;
 
 use crate::commands::execution::asking::{can_ask, confirmed, lost, show, unchanged_until_agreed};

@@ -13,15 +13,15 @@ use crate::cluster::objects::LabelSelector;
 use crate::cluster::progress::Progress;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::Accepted;
+use crate::document::drain_plan::DrainPlan;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Finding, Verdict};
+use crate::document::run::DrainerRun;
 use crate::gpustack::install::Found;
 use crate::maintenance::drain_plan;
 use crate::maintenance::drainer_run::{self, Asked};
 use crate::remediation;
-use crate::render::drain_plan::DrainPlan;
 use crate::render::page::{Page, Report};
-use crate::render::run::DrainerRun;
 
 use crate::commands::common::answer::{Given, Question};
 use crate::commands::common::drain_flags::{KubectlDrainFlags, selector};

@@ -3,7 +3,7 @@
 use clap::Args;
 
 use crate::document::codes::Code;
-use crate::render::explanation::Explanation;
+use crate::document::explanation::Explanation;
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{OutputFlags, code};

@@ -18,11 +18,11 @@ use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::OutputFlags;
 use crate::commands::reading;
 use crate::document::drained_by::DrainedBy;
+use crate::document::drill_report::{DrillOutcome, DrillReport, ProbeResult};
 use crate::document::kubectl;
 use crate::document::words::counted;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::leases::{self, HolderForm};
-use crate::render::drill_report::{DrillOutcome, DrillReport, ProbeResult};
 
 use crate::commands::drain::judged;
 use crate::commands::execution::asking::{confirmed, lost, show, unchanged_until_agreed};

@@ -6,9 +6,9 @@ use crate::checks::accelerators;
 use crate::checks::assessed::Request;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::snapshot::Snapshot;
+use crate::document::accelerators::AcceleratorStatus;
 use crate::document::finding::Verdict;
 use crate::gpustack::install::Found;
-use crate::render::accelerators::AcceleratorStatus;
 
 use crate::commands::common::answer::{Given, Question};
 use crate::commands::common::failure::Failure;

@@ -8,8 +8,8 @@ use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::Verdict;
+use crate::document::leases::LeaseStatus;
 use crate::gpustack::install::Found;
-use crate::render::leases::LeaseStatus;
 
 use crate::commands::common::answer::{Given, Question};
 use crate::commands::common::failure::Failure;

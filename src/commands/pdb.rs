@@ -7,10 +7,10 @@ use crate::checks::pdb;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
+use crate::document::budgets::BudgetStatus;
 use crate::document::finding::Verdict;
 use crate::gpustack::install::Found;
 use crate::remediation::advice;
-use crate::render::budgets::BudgetStatus;
 
 use crate::commands::common::answer::{Given, Question};
 use crate::commands::common::failure::Failure;

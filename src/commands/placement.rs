@@ -8,9 +8,9 @@ use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::Verdict;
+use crate::document::placement::Placement;
 use crate::gpustack::install::Found;
 use crate::remediation::advice;
-use crate::render::placement::Placement;
 
 use crate::commands::common::answer::{Given, Question};
 use crate::commands::common::failure::Failure;

@@ -10,11 +10,11 @@ use crate::cluster::files;
 use crate::cluster::progress::Progress;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::Verdict;
+use crate::document::stuck::StuckNodes;
 use crate::gpustack::install::Found;
 use crate::kubernetes::drain::DrainFlags;
 use crate::maintenance::stuck;
 use crate::remediation;
-use crate::render::stuck::StuckNodes;
 
 use crate::commands::common::answer::{Given, Question};
 use crate::commands::common::failure::Failure;

@@ -8,9 +8,9 @@ use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::Verdict;
+use crate::document::verify::Verification;
 use crate::gpustack::install::{self, Found};
 use crate::remediation::advice;
-use crate::render::verify::Verification;
 
 use crate::commands::common::answer::{Given, Question, no_install};
 use crate::commands::common::failure::Failure;

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::document::codes::Code;
-use crate::document::finding::Finding;
+use crate::document::finding::{Finding, Severity};
 
 /// A finding that the caller accepts: shown, and out of the verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,4 +32,9 @@ impl fmt::Display for Accepted {
         formatter.write_str(self.code.as_str())?;
         self.name.iter().try_for_each(|name| write!(formatter, "={name}"))
     }
+}
+
+/// The findings that would count, had the caller not accepted them.
+pub fn accepted(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
+    findings.iter().filter(|finding| finding.accepted && finding.severity > Severity::Info)
 }

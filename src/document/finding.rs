@@ -2,10 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::document::codes::Code;
 use crate::text::arguments;
 use crate::text::excerpt::Excerpt;
-
-use crate::document::codes::Code;
 
 /// How bad a finding is. The order is the one in which severities outrank each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize, Serialize)]

@@ -1,15 +1,33 @@
 //! What an answer is made of.
 
+pub mod accelerators;
 pub mod accepted;
+pub mod budgets;
 pub mod changes;
 pub mod codes;
+pub mod control_plane;
 pub mod downtime;
+pub mod drain_plan;
+pub mod drain_report;
 pub mod drained_by;
+pub mod drill_report;
+pub mod each;
+pub mod explanation;
 pub mod finding;
 pub mod gap;
+pub mod header;
 pub mod hindrance;
 pub mod kubectl;
+pub mod leases;
+pub mod models;
 pub mod outcome;
+pub mod placement;
+pub mod plan;
 pub mod preflight;
 pub mod provided;
+pub mod run;
+pub mod stuck;
+pub mod values_lint;
+pub mod verify;
+pub mod view;
 pub mod words;

@@ -1,67 +1,20 @@
 //! The documents that commands print, field for field as `-o json` shows them.
 
-use serde::{Serialize, Serializer};
+use serde::Serialize;
 
 use crate::cluster::objects::Pod;
 use crate::cluster::shared::Shared;
-use crate::cluster::snapshot::{Assumed, Snapshot};
-use crate::document::finding::{Certainty, Finding, NotAssessed, Verdict};
-use crate::document::outcome::DrainOutcome;
-use crate::document::provided::Provided;
-
+use crate::cluster::snapshot::Snapshot;
+use crate::document::control_plane::Reboot;
 use crate::document::downtime::Downtime;
+use crate::document::finding::{Certainty, Finding, NotAssessed, Verdict};
+use crate::document::header::Header;
 use crate::document::hindrance::Hindrance;
-use crate::render::control_plane::Reboot;
-use crate::render::models::{MovingStep, ServedModel};
-use crate::render::run::OtherDrainer;
-
-/// `apiVersion` of every document.
-pub const API_VERSION: &str = "gpustack-ha/v1";
-
-/// The cluster that was asked.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct ClusterInfo {
-    /// kubeconfig context.
-    pub context: Option<String>,
-    /// URL of the API server.
-    pub server: Option<String>,
-    pub server_version: Option<String>,
-}
-
-/// The install that was found.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct InstallInfo {
-    /// Helm release.
-    pub release: String,
-    pub namespace: String,
-    /// Version of the chart, as its labels say.
-    pub chart_version: Option<String>,
-}
-
-/// What every document starts with.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Header {
-    pub api_version: &'static str,
-    /// Kind of the document.
-    pub kind: &'static str,
-    pub tool_version: &'static str,
-    pub cluster: ClusterInfo,
-    /// `live` or `files`.
-    pub source: &'static str,
-    /// When the objects were read (RFC 3339), by the API server's clock; `null` for files that do
-    /// not say.
-    pub observed_at: Option<String>,
-    /// Install, or `null` where none was found.
-    pub install: Option<InstallInfo>,
-    /// What the answer supposes, as it was not read.
-    pub assumed: Vec<Assumed>,
-    /// What an `unknown` comes to if what is missing changes nothing.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub provided: Option<Provided>,
-}
+use crate::document::models::{MovingStep, ServedModel};
+use crate::document::outcome::DrainOutcome;
+use crate::document::plan::Way;
+use crate::document::run::OtherDrainer;
+use crate::kubernetes::workloads::WorkloadKey;
 
 /// How the whole `kubectl drain` ends.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -460,95 +413,68 @@ pub struct DrainPreflight {
     pub other_drainers: Vec<OtherDrainer>,
 }
 
-/// A workload that runs fewer replicas for a while. In documents it is a sentence.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FewerReplicas {
-    pub name: String,
-    /// How many, and until when; without its end.
-    pub said: String,
-    pub certain: bool,
-}
-
-impl Serialize for FewerReplicas {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_str(&self.said)
+impl WorkloadLoss {
+    /// Whether it has no Ready pod at some moment, in some outcome.
+    pub fn is_down(&self) -> bool {
+        self.lowest == 0 || self.after.least == 0
     }
-}
 
-impl Way {
-    /// A drain without any change.
-    pub fn of(
-        drain_command: String,
-        outcome: DrainOutcome,
-        certainty: Certainty,
-        verdict: Verdict,
-    ) -> Self {
-        Self {
-            downtime: Vec::new(),
-            fewer_replicas: Vec::new(),
-            steps: Vec::new(),
-            remarks: Vec::new(),
-            as_it_is: false,
-            needs_nodes: false,
-            in_two_parts: false,
-            in_turn: false,
-            dry_run: false,
-            delete_node: None,
-            before: Vec::new(),
-            drain_command,
-            after: Vec::new(),
-            lasting: Vec::new(),
-            outcome,
-            verdict,
-            certainty,
+    /// Whether the finding is about the workload.
+    pub fn is(&self, finding: &Finding) -> bool {
+        let object = &finding.object;
+        (object.kind.as_str(), object.namespace.as_deref(), object.name.as_str())
+            == (self.kind.as_str(), Some(self.namespace.as_str()), self.name.as_str())
+    }
+
+    /// Whether it is that of the workload.
+    pub fn of(&self, workload: &WorkloadKey) -> bool {
+        (&self.kind, &self.namespace, &self.name)
+            == (&workload.kind, &workload.namespace, &workload.name)
+    }
+
+    /// Adds the losses of another drain, or of the same drain on another path.
+    pub fn add(all: &mut Vec<Self>, more: Vec<Self>) {
+        for loss in more {
+            let same = |known: &&mut Self| {
+                (&known.kind, &known.namespace, &known.name)
+                    == (&loss.kind, &loss.namespace, &loss.name)
+            };
+            match all.iter_mut().find(same) {
+                Some(known) => {
+                    known.lowest = known.lowest.min(loss.lowest);
+                    known.gated |= loss.gated;
+                    known.always_down &= loss.always_down;
+                    known.after = known.after.or(loss.after);
+                    known.after_uncordon = known.after_uncordon.or(loss.after_uncordon);
+                }
+                None => all.push(loss),
+            }
         }
     }
 }
 
-/// A way out of a drain that does not finish, or takes something down. It was simulated.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Way {
-    /// What goes down all the same, and until when.
-    pub downtime: Vec<Downtime>,
-    /// Workloads that run half of their replicas or less for a while, a sentence each.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub fewer_replicas: Vec<FewerReplicas>,
-    /// What the commands do, a few words each.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub steps: Vec<String>,
-    /// What else it costs, a clause each.
-    #[serde(skip)]
-    pub remarks: Vec<String>,
-    /// Whether it is the drain that was asked about, as no change helps.
-    #[serde(skip)]
-    pub as_it_is: bool,
-    /// Whether what was changed can be put back only once the nodes are uncordoned.
-    #[serde(skip)]
-    pub needs_nodes: bool,
-    /// Whether a drain of other pods comes before it.
-    #[serde(skip)]
-    pub in_two_parts: bool,
-    /// Whether its command drains and uncordons one node after the other.
-    #[serde(skip)]
-    pub in_turn: bool,
-    /// Whether the last command before the drain is a dry run of it, which may fail.
-    #[serde(skip)]
-    pub dry_run: bool,
-    /// Of a node that does not answer: what has its pods replaced if the machine is gone for good.
-    #[serde(skip)]
-    pub delete_node: Option<String>,
-    /// Commands before the drain, in their order.
-    pub before: Vec<String>,
-    pub drain_command: String,
-    /// Commands after the work on the nodes, which put everything back.
-    pub after: Vec<String>,
-    /// What to set where the changes would last, so that no drain needs them again.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub lasting: Vec<String>,
-    /// How the drain then ends.
-    pub outcome: DrainOutcome,
-    pub verdict: Verdict,
-    /// Whether it ends so wherever the scheduler puts new pods.
-    pub certainty: Certainty,
+impl DrainPreflight {
+    /// The pods that go.
+    pub fn gone(&self) -> impl Iterator<Item = &EvictionRow> {
+        self.evictions.iter().filter(|row| row.action.goes())
+    }
+
+    /// The pods that are evicted unless what may stop that does.
+    pub fn leaving(&self) -> impl Iterator<Item = &EvictionRow> {
+        self.evictions.iter().filter(|row| {
+            row.action.goes()
+                || matches!(row.action, Action::Stuck | Action::Fail)
+                    && row.certainty == Certainty::Possible
+        })
+    }
+
+    /// Namespace of the install.
+    pub fn home(&self) -> Option<&str> {
+        self.header.install.as_ref().map(|install| install.namespace.as_str())
+    }
+
+    /// The finding that decides the verdict.
+    pub fn worst(&self) -> Option<&Finding> {
+        Finding::deciding(&self.findings)
+    }
 }

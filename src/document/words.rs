@@ -133,3 +133,11 @@ pub const fn agreeing<'a>(count: usize, one: &'a str, several: &'a str) -> &'a s
 pub fn says(text: &str, clause: &str) -> bool {
     text.to_lowercase().contains(&clause.trim_end_matches('.').to_lowercase())
 }
+
+/// A time in words.
+pub fn minutes(minutes: u64) -> String {
+    match minutes {
+        whole if whole >= 60 && whole.is_multiple_of(60) => format!("{} h", whole / 60),
+        minutes => format!("{minutes} min"),
+    }
+}

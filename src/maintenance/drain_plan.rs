@@ -16,17 +16,18 @@ use crate::checks::object;
 use crate::cluster::objects::{Lease, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
+use crate::document::drain_plan::{
+    Apart, AtMost, Back, Baseline, BlockedNode, DrainPlan, Moves, PlanStep,
+};
 use crate::document::finding::{Certainty, Finding, NotAssessed, Severity, Verdict};
+use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
-use crate::document::preflight::{DrainPreflight, EvictionRow, Header, WorkloadLoss};
+use crate::document::preflight::{DrainPreflight, EvictionRow, WorkloadLoss};
 use crate::document::provided::Provided;
 use crate::gpustack::install::{self, Found};
 use crate::kubernetes::drain::{self, Filtered};
 use crate::kubernetes::leases::{self, HolderForm};
 use crate::kubernetes::{control_plane, workloads};
-use crate::render::drain_plan::{
-    Apart, AtMost, Back, Baseline, BlockedNode, DrainPlan, Moves, PlanStep,
-};
 use crate::simulation::before::Before;
 use crate::simulation::successor::{self, Changes};
 

@@ -6,11 +6,11 @@ use std::thread;
 
 use crate::checks::assessed;
 use crate::cluster::snapshot::Snapshot;
+use crate::document::each::{DrainPreflights, NodePreflight, of_node};
 use crate::document::finding::{Finding, NotAssessed, Verdict};
-use crate::document::preflight::Header;
+use crate::document::header::Header;
 use crate::document::provided::Provided;
 use crate::gpustack::install::Found;
-use crate::render::each::{DrainPreflights, NodePreflight, of_node};
 use crate::simulation::before::Before;
 
 use crate::checks::drain::preflight::{self, Request};

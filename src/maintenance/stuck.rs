@@ -15,13 +15,15 @@ use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{
     Certainty, Finding, NotAssessed, ObjectRef, Remedy, Severity, Verdict,
 };
+use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
-use crate::document::preflight::{Action, DrainPreflight, EvictionRow, Header, Way, WorkloadLoss};
+use crate::document::plan::Way;
+use crate::document::preflight::{Action, DrainPreflight, EvictionRow, WorkloadLoss};
 use crate::document::provided::Provided;
+use crate::document::stuck::{GivesUp, HeldNode, HeldState, LeftPod, StuckNodes};
 use crate::gpustack::install::Found;
 use crate::kubernetes::drain::{DrainFlags, Exception};
 use crate::kubernetes::workloads;
-use crate::render::stuck::{GivesUp, HeldNode, HeldState, LeftPod, StuckNodes};
 
 use crate::checks::drain::ending::CAUSES;
 use crate::checks::drain::preflight::{self, Request};

@@ -2,7 +2,8 @@
 
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::ObjectRef;
-use crate::document::preflight::{DrainPreflight, FewerReplicas, WorkloadLoss};
+use crate::document::plan::FewerReplicas;
+use crate::document::preflight::{DrainPreflight, WorkloadLoss};
 use crate::document::words::{self, counted};
 
 use super::change::Change;

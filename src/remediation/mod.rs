@@ -34,13 +34,14 @@ use crate::cluster::answers::Answers;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::downtime::{Downtime, Fate};
+use crate::document::drain_plan::{BlockedNode, DrainPlan};
 use crate::document::finding::{Certainty, Finding, Helps, Remedy, Severity, Verdict};
 use crate::document::outcome::DrainOutcome;
-use crate::document::preflight::{DrainPreflight, Way, WorkloadLoss};
+use crate::document::plan;
+use crate::document::plan::Way;
+use crate::document::preflight::{DrainPreflight, WorkloadLoss};
 use crate::gpustack::install::Found;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::render;
-use crate::render::drain_plan::{BlockedNode, DrainPlan};
 use crate::simulation::before::Before;
 use crate::text::harmless;
 
@@ -232,7 +233,7 @@ fn as_it_is(document: &DrainPreflight, request: &Request, now: Problems) -> Opti
     if now.open > 0 || findings.any(helps) {
         return None;
     }
-    let plain = render::ways::plain(document);
+    let plain = plan::plain(document);
     let mut after = plain.after.clone();
     let remedies = document.findings.iter().map(|finding| &finding.remedy);
     for remedy in remedies.filter(|remedy| remedy.helps == Helps::After) {
@@ -249,7 +250,7 @@ fn as_it_is(document: &DrainPreflight, request: &Request, now: Problems) -> Opti
         downtime: now.downtime,
         fewer_replicas: in_words::fewer_replicas(document, &[]),
         steps: vec!["accept this, and drain".to_owned()],
-        remarks: render::ways::remarks(document),
+        remarks: plan::remarks(document),
         as_it_is: true,
         after,
         ..plain
@@ -364,7 +365,7 @@ pub fn add_to_plan(
         add(&mut document, snapshot, found, &alone);
         let node = &blocked.node;
         let text = match document.ways.first() {
-            Some(way) => format!("for {node}, {}", render::ways::what_to_do(way)),
+            Some(way) => format!("for {node}, {}", plan::what_to_do(way)),
             None => continue,
         };
         blocked.remedy = Remedy { text, ..Remedy::default() };
@@ -396,7 +397,7 @@ fn way(search: &Search<'_>, found: &Found<'_>, changes: &[Change], judged: &Judg
     let mut fewer_replicas = in_words::fewer_replicas(document, changes);
     let quorums = Vec::from_iter(downtime.iter().filter(|down| down.fate == Fate::MayLoseQuorum));
     fewer_replicas.retain(|fewer| quorums.iter().all(|down| down.name != fewer.name));
-    let mut remarks = render::ways::remarks(document);
+    let mut remarks = plan::remarks(document);
     // Its losses are those of the worst case then.
     if let Some(provided) = &document.header.provided {
         remarks.push(format!("It is unknown whether {}", provided.conditions()));

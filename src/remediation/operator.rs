@@ -7,9 +7,10 @@ use crate::catalog::operators;
 use crate::checks::drain::preflight::{self, Request};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::Certainty;
-use crate::document::preflight::{Action, DrainPreflight, Way};
+use crate::document::plan;
+use crate::document::plan::Way;
+use crate::document::preflight::{Action, DrainPreflight};
 use crate::gpustack::install::Found;
-use crate::render;
 
 use super::{in_words, problem};
 
@@ -45,7 +46,7 @@ pub fn way(
         downtime: problems.downtime,
         fewer_replicas: in_words::fewer_replicas(&after, &[]),
         steps: steps.values().map(|step| step.text.clone()).chain(["drain".to_owned()]).collect(),
-        remarks: render::ways::remarks(&after),
+        remarks: plan::remarks(&after),
         before: commands(&mut steps.into_values().map(|step| step.command)),
         after: back,
         ..Way::of(command, outcome, Certainty::Possible, after.verdict)

@@ -7,6 +7,7 @@ use crate::document::codes::Code;
 use crate::document::downtime::{Downtime, Fate, Length};
 use crate::document::drained_by::{DrainedBy, THE_NODE};
 use crate::document::finding::{Certainty, Finding, ObjectRef};
+use crate::document::models::ModelFate;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{
     Action, DrainPreflight, EvictionRow, ServedKind, UnservedRow, Until, WorkloadLoss,
@@ -15,7 +16,6 @@ use crate::document::words::counted;
 use crate::gpustack::models;
 use crate::kubernetes::drain::{self, Filtered};
 use crate::kubernetes::workloads::{self, WorkloadKey};
-use crate::render::models::ModelFate;
 
 /// Something that a change may help against.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,15 +2,10 @@
 
 use serde::Serialize;
 
-use crate::document::finding::{Finding, Severity, Verdict};
-
+use crate::document::accepted::accepted;
+use crate::document::finding::{Finding, Verdict};
 use crate::document::words::{NAMED, some_of};
 use crate::render::page::{RESULT, Report, TO_DO};
-
-/// The findings that would count, had the caller not accepted them.
-pub fn accepted(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
-    findings.iter().filter(|finding| finding.accepted && finding.severity > Severity::Info)
-}
 
 /// The verdict as a word; no `safe` above what the caller accepted.
 pub fn word(verdict: Verdict, accepted: bool) -> &'static str {

@@ -2,12 +2,11 @@
 //! there is room for.
 
 use crate::document::finding::Severity;
-use crate::text::harmless;
-
 use crate::document::words::sentence;
 use crate::render::page::{Block, Headline, Item, Page, Prose, Section};
 use crate::render::style::Tint;
 use crate::render::table::{NONE, Row, Table};
+use crate::text::harmless;
 
 /// Details of one kind that are named before they are counted.
 const NAMED: usize = 3;

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity};
-
 use crate::document::preflight::{DrainPreflight, EvictionRow, ServedKind, Until, WorkloadLoss};
 use crate::document::words::{self, NAMED, counted, sentence, some_of};
-use crate::render::page::{Block, Headline, Page, Prose, Report};
+use crate::render::page::Report;
+use crate::render::page::{Block, Headline, Page, Prose};
 
 /// Findings about what is not done, or begins again.
 const OVER: [Code; 4] =

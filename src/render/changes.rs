@@ -4,7 +4,6 @@ use serde::Serialize;
 
 use crate::document::changes::{Change, Changes};
 use crate::document::finding::Finding;
-
 use crate::document::words::{self, counted, sentence};
 use crate::render::page::{Headline, Page, Prose, Report};
 use crate::render::prometheus::Metric;

@@ -1,87 +1,12 @@
-//! `control-plane`: the document, and how a person reads it.
+//! Renders the result of `control-plane`.
 
-use serde::Serialize;
-
-use crate::document::finding::{Finding, Verdict};
-
+use crate::document::control_plane::{ControlPlaneStatus, Members, Reboot};
+use crate::document::finding::Verdict;
 use crate::document::words::sentence;
 use crate::render::page::{Block, Page, Prose};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::view;
-
-/// What `control-plane` prints.
-pub type ControlPlaneStatus = view::View<Members>;
-
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Members {
-    /// Where the API servers keep their objects.
-    pub store: StoreInfo,
-    /// The nodes with an API server or a vote, by name.
-    pub nodes: Vec<ControlPlaneNode>,
-    /// What the reboot of the nodes named takes; `null` where none was.
-    pub reboot: Option<Reboot>,
-}
-
-/// Where the API servers keep their objects.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct StoreInfo {
-    /// `etcd`, `external`, `other`, `provider` or `unknown`.
-    pub kind: &'static str,
-    /// In a few words.
-    pub text: String,
-    /// Hosts of an external etcd.
-    pub endpoints: Vec<String>,
-    /// Members with a vote.
-    pub voters: usize,
-    /// Those that answer.
-    pub up: usize,
-    /// Those that have to.
-    pub quorum: usize,
-}
-
-/// A node of the control plane.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct ControlPlaneNode {
-    pub node: String,
-    /// Its vote in etcd: `up`, `down` or `none`.
-    pub etcd: &'static str,
-    /// Its API server: `up`, `down` or `none`.
-    pub api_server: &'static str,
-    /// Whether the kubeconfig or the kubelets name this node as the address of the API.
-    pub endpoint: bool,
-    /// What its reboot takes.
-    pub reboot: Reboot,
-}
-
-/// What the reboot of nodes takes from the control plane.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Reboot {
-    /// Verdict of the reboot; that of a drain is another.
-    pub verdict: Verdict,
-    /// Findings, worst first.
-    pub findings: Vec<Finding>,
-}
-
-impl Eq for Reboot {}
-
-impl Reboot {
-    /// What it takes, in one sentence; nothing where it takes nothing.
-    pub fn text(&self) -> Option<&str> {
-        let worst = Finding::deciding(&self.findings).or(self.findings.first());
-        worst.map(|finding| finding.message.as_str())
-    }
-
-    /// A line about it.
-    pub fn line(&self) -> Option<Prose> {
-        let text = self.text().filter(|_| self.verdict != Verdict::Safe)?;
-        Some(Prose::labelled("If you reboot", sentence(text)))
-    }
-}
 
 impl view::Rows for Members {
     const TITLE: &str = "Control plane";
@@ -134,5 +59,13 @@ impl view::Rows for Members {
     /// The nodes.
     fn names(&self) -> Vec<String> {
         self.nodes.iter().map(|node| format!("node/{}", node.node)).collect()
+    }
+}
+
+impl Reboot {
+    /// A line about it.
+    pub fn line(&self) -> Option<Prose> {
+        let text = self.text().filter(|_| self.verdict != Verdict::Safe)?;
+        Some(Prose::labelled("If you reboot", sentence(text)))
     }
 }

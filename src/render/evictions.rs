@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use crate::document::finding::Certainty;
-
 use crate::document::preflight::{
     Action, DrainPreflight, EvictionRow, NodeReason, Replacement, ReplacementOutcome,
 };

@@ -1,15 +1,17 @@
 //! The first lines of a drain preflight: what happens, what to do, and what comes of that.
 
+use crate::document::accepted::accepted;
 use crate::document::codes::Code;
+use crate::document::downtime::{self, Downtime, Fate};
 use crate::document::finding::{Certainty, Finding, Helps, Severity, Verdict};
 use crate::document::outcome::DrainOutcome;
-
-use crate::document::downtime::{self, Downtime, Fate};
-use crate::document::preflight::{DrainPreflight, ReplacementOutcome, Way, WorkloadLoss};
+use crate::document::plan;
+use crate::document::plan::Way;
+use crate::document::preflight::{DrainPreflight, ReplacementOutcome, WorkloadLoss};
+use crate::document::run::OtherDrainer;
 use crate::document::words::{self, agreeing, says, sentence, sentences};
-use crate::render::accepted::{accepted, reminder};
+use crate::render::accepted::reminder;
 use crate::render::page::{self, Headline, Prose, RESULT, TO_DO};
-use crate::render::run::OtherDrainer;
 use crate::render::{losses, next_node, ways};
 
 pub fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
@@ -170,7 +172,7 @@ fn what_else(doc: &DrainPreflight, way: Option<&Way>, first: &str) -> Option<Pro
         }
         Some(_) => {}
     }
-    clauses.extend(ways::remarks(doc).into_iter().filter(|remark| !says(first, remark)));
+    clauses.extend(plan::remarks(doc).into_iter().filter(|remark| !says(first, remark)));
     (!clauses.is_empty()).then(|| Prose::labelled("Also", sentences(&clauses)))
 }
 

@@ -6,9 +6,8 @@
 use std::io::{self, Write};
 
 use crate::document::finding::Severity;
-use crate::text::harmless;
-
 use crate::render::page::{Block, Item, Page};
+use crate::text::harmless;
 
 /// Writes an annotation for each finding that is worse than `info`.
 ///

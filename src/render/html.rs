@@ -3,14 +3,13 @@
 
 use std::io::{self, Write};
 
-use crate::text::manual::{Part, parts};
-use crate::text::{harmless, shell};
-
 use crate::document::preflight::NodeLoad;
 use crate::render::page::{Block, Headline, Item, Page, Prose};
 use crate::render::style::{Style, Tint};
 use crate::render::table::Table;
 use crate::render::terminal::{headline_tint, severity_tint};
+use crate::text::manual::{Part, parts};
+use crate::text::{harmless, shell};
 
 /// How it looks; there is nothing else that a browser would load.
 const CSS: &str = include_str!("page.css");

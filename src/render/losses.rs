@@ -3,11 +3,9 @@
 use std::collections::BTreeMap;
 
 use crate::document::codes::Code;
+use crate::document::downtime::{self, Downtime};
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::kubectl;
-use crate::kubernetes::workloads::WorkloadKey;
-
-use crate::document::downtime::{self, Downtime};
 use crate::document::preflight::{DrainPreflight, Span, WorkloadLoss};
 use crate::document::words::{self, counted, some_in_words};
 use crate::render::page::Item;
@@ -192,44 +190,4 @@ fn returning(doc: &DrainPreflight, worst: &Finding) -> Option<String> {
     let names: Vec<String> = all.map(|finding| finding.object.name.clone()).collect();
     let may = "may start on the drained node again, and stop with the machine";
     (names.len() > 1).then(|| format!("replacements of {} {may}.", some_in_words(&names, 3)))
-}
-
-impl WorkloadLoss {
-    /// Whether it has no Ready pod at some moment, in some outcome.
-    pub fn is_down(&self) -> bool {
-        self.lowest == 0 || self.after.least == 0
-    }
-
-    /// Whether the finding is about the workload.
-    pub fn is(&self, finding: &Finding) -> bool {
-        let object = &finding.object;
-        (object.kind.as_str(), object.namespace.as_deref(), object.name.as_str())
-            == (self.kind.as_str(), Some(self.namespace.as_str()), self.name.as_str())
-    }
-
-    /// Whether it is that of the workload.
-    pub fn of(&self, workload: &WorkloadKey) -> bool {
-        (&self.kind, &self.namespace, &self.name)
-            == (&workload.kind, &workload.namespace, &workload.name)
-    }
-
-    /// Adds the losses of another drain, or of the same drain on another path.
-    pub fn add(all: &mut Vec<Self>, more: Vec<Self>) {
-        for loss in more {
-            let same = |known: &&mut Self| {
-                (&known.kind, &known.namespace, &known.name)
-                    == (&loss.kind, &loss.namespace, &loss.name)
-            };
-            match all.iter_mut().find(same) {
-                Some(known) => {
-                    known.lowest = known.lowest.min(loss.lowest);
-                    known.gated |= loss.gated;
-                    known.always_down &= loss.always_down;
-                    known.after = known.after.or(loss.after);
-                    known.after_uncordon = known.after_uncordon.or(loss.after_uncordon);
-                }
-                None => all.push(loss),
-            }
-        }
-    }
 }

@@ -2,10 +2,9 @@
 
 use std::io::{self, Write};
 
-use crate::text::{harmless, shell};
-
 use crate::render::page::{Block, Headline, Item, Page, Prose};
 use crate::render::table::Table;
+use crate::text::{harmless, shell};
 
 /// Writes the page, which begins with a heading of the second level.
 ///

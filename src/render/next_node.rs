@@ -1,7 +1,6 @@
 //! When the next node may be drained, by what this drain leaves behind.
 
 use crate::document::codes::Code;
-
 use crate::document::preflight::{DrainPreflight, ReplacementOutcome};
 use crate::document::words::{self, sentence};
 use crate::render::page::{Block, Prose};

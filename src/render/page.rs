@@ -8,13 +8,12 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 
-use crate::cluster::snapshot::Assumed;
 use crate::document::codes::Code;
 use crate::document::finding::{
     Finding, Location, MissingRight, NotAssessed, Remedy, Severity, Verdict,
 };
-
-use crate::document::preflight::{Header, NodeLoad};
+use crate::document::header::{Assumed, Header};
+use crate::document::preflight::NodeLoad;
 use crate::document::words::{NAMED, object, opening, says, sentence, some_of};
 use crate::render::accepted;
 use crate::render::prometheus::Metric;

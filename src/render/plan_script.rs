@@ -4,14 +4,14 @@
 //! The plan is inside a function, which a shell reads whole before it begins: the script may come
 //! through a pipe, and nothing that it starts can take a part of it for its input.
 
-use std::hash::{DefaultHasher, Hasher};
+use std::hash::DefaultHasher;
+use std::hash::Hasher;
 
 use jiff::Timestamp;
 
-use crate::text::shell::shell_quote;
-
+use crate::document::drain_plan::{DrainPlan, PlanStep};
 use crate::document::words::counted;
-use crate::render::drain_plan::{DrainPlan, PlanStep};
+use crate::text::shell::shell_quote;
 
 /// What does not depend on the plan.
 const FRAME: &str = include_str!("plan_script.sh");
@@ -110,7 +110,7 @@ fn drain_flags(plan: &DrainPlan) -> String {
 
 /// The findings that were accepted, as flags.
 fn accepted(plan: &DrainPlan) -> String {
-    let accepted = crate::render::accepted::accepted(&plan.findings).map(|finding| {
+    let accepted = crate::document::accepted::accepted(&plan.findings).map(|finding| {
         let object = &finding.object;
         let namespace =
             object.namespace.as_ref().map_or_else(String::new, |namespace| format!("{namespace}/"));

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
-use crate::document::outcome::DrainOutcome;
-
 use crate::document::hindrance::Hindrance;
+use crate::document::outcome::DrainOutcome;
+use crate::document::plan;
 use crate::document::preflight::{
-    Action, DrainPreflight, EvictionRow, LeaderRow, ServedKind, UnservedRow, Until, WorkloadLoss,
+    DrainPreflight, LeaderRow, ServedKind, UnservedRow, Until, WorkloadLoss,
 };
 use crate::document::words::{self, NAMED, some_of};
 use crate::render::page::{self, Block, Item, Page, Prose, Report};
@@ -68,32 +68,6 @@ impl Report for DrainPreflight {
     }
 }
 
-impl DrainPreflight {
-    /// The pods that go.
-    pub fn gone(&self) -> impl Iterator<Item = &EvictionRow> {
-        self.evictions.iter().filter(|row| row.action.goes())
-    }
-
-    /// The pods that are evicted unless what may stop that does.
-    pub fn leaving(&self) -> impl Iterator<Item = &EvictionRow> {
-        self.evictions.iter().filter(|row| {
-            row.action.goes()
-                || matches!(row.action, Action::Stuck | Action::Fail)
-                    && row.certainty == Certainty::Possible
-        })
-    }
-
-    /// Namespace of the install.
-    pub fn home(&self) -> Option<&str> {
-        self.header.install.as_ref().map(|install| install.namespace.as_str())
-    }
-
-    /// The finding that decides the verdict.
-    pub fn worst(&self) -> Option<&Finding> {
-        Finding::deciding(&self.findings)
-    }
-}
-
 fn page(doc: &DrainPreflight, detail: Detail) -> Page {
     let wide = detail == WIDE;
     let headline = first_lines::headline(doc, wide);
@@ -102,7 +76,7 @@ fn page(doc: &DrainPreflight, detail: Detail) -> Page {
     page.section("", [headline.into(), Block::Loads(doc.node_loads.clone())]);
     let go_ahead = doc.worst().is_none() && doc.header.provided.is_none();
     if go_ahead {
-        page.section("", ways::commands(doc, &ways::plain(doc)));
+        page.section("", ways::commands(doc, &plan::plain(doc)));
     }
     page.section("Way out", ways::blocks(doc, wide));
     let fix = first_lines::to_fix(doc).map(|finding| &finding.remedy);

@@ -9,13 +9,12 @@ use std::io::{self, Write};
 use jiff::Timestamp;
 
 use crate::document::codes::Code;
+use crate::document::each::DrainPreflights;
 use crate::document::finding::{Finding, Severity, Verdict};
+use crate::document::header::Header;
+use crate::document::stuck::StuckNodes;
+use crate::document::verify::Verification;
 use crate::text::harmless;
-
-use crate::document::preflight::Header;
-use crate::render::each::DrainPreflights;
-use crate::render::stuck::StuckNodes;
-use crate::render::verify::Verification;
 
 /// A gauge with its series.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,10 +1,11 @@
 //! How a terminal wants its output.
 
-use crate::document::finding::Verdict;
+use anstream::{AutoStream, ColorChoice};
 use std::io::IsTerminal;
 
-use anstream::{AutoStream, ColorChoice};
 use owo_colors::OwoColorize;
+
+use crate::document::finding::Verdict;
 
 /// What rendering depends on besides the document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,9 +7,8 @@
 
 use std::io::{self, Write};
 
-use crate::text::{cut_middle, harmless, width, wrap};
-
 use crate::render::style::{Style, Tint};
+use crate::text::{cut_middle, harmless, width, wrap};
 
 /// What stands where there is nothing to name.
 pub const NONE: &str = "<none>";

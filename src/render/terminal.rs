@@ -3,11 +3,10 @@
 use std::io::{self, Write};
 
 use crate::document::finding::Severity;
-use crate::text::manual::{Part, parts};
-use crate::text::{harmless, shell, width, wrap, wrap_command};
-
 use crate::render::page::{Block, Headline, Item, Page, Prose};
 use crate::render::style::{Style, Tint};
+use crate::text::manual::{Part, parts};
+use crate::text::{harmless, shell, width, wrap, wrap_command};
 
 /// Where the text of a finding begins, below its severity.
 const BODY: usize = 9;

@@ -1,38 +1,15 @@
 //! The document and the page that all views share.
 
-use std::ops::Deref;
-
 use serde::Serialize;
 
+use crate::document::accepted::accepted;
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, NotAssessed, Verdict};
-
-use crate::document::preflight::Header;
+use crate::document::finding::{Finding, Verdict};
+use crate::document::header::Header;
+use crate::document::view::View;
 use crate::document::words::{opening, sentence};
-use crate::render::accepted::{accepted, reminder};
+use crate::render::accepted::reminder;
 use crate::render::page::{self, Headline, Page, Prose, Report, TO_DO};
-
-/// What a view prints.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct View<T> {
-    #[serde(flatten)]
-    pub header: Header,
-    pub verdict: Verdict,
-    /// Worst first.
-    pub findings: Vec<Finding>,
-    #[serde(flatten)]
-    pub rows: T,
-    pub not_assessed: Vec<NotAssessed>,
-}
-
-impl<T> Deref for View<T> {
-    type Target = T;
-
-    fn deref(&self) -> &T {
-        &self.rows
-    }
-}
 
 /// What a view shows between its headline and its findings.
 pub trait Rows: Serialize + Sized {

@@ -1,14 +1,13 @@
 //! The ways out of a drain, for people and as a script.
 
-use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, Helps, Severity};
-use crate::text::shell::shell_quote;
-use crate::text::{arguments, harmless};
-
+use crate::document::finding::{Certainty, Finding, Helps};
 use crate::document::hindrance::Hindrance;
-use crate::document::preflight::{DrainPreflight, FewerReplicas, Way};
+use crate::document::plan::{FewerReplicas, Way, plain, what_to_do};
+use crate::document::preflight::DrainPreflight;
 use crate::document::{downtime, words};
 use crate::render::page::{Block, Prose};
+use crate::text::shell::shell_quote;
+use crate::text::{arguments, harmless};
 
 /// The command uncordons each node by itself.
 const IN_TURN: &str = "Work on each node before its uncordon: `drain-plan -o sh` pauses for that.";
@@ -83,45 +82,6 @@ pub fn fewer<'a>(all: impl Iterator<Item = &'a FewerReplicas>) -> Option<String>
     }
 }
 
-/// What a drain costs apart from downtime: lost work and data, and pods that need help.
-pub fn remarks(doc: &DrainPreflight) -> Vec<String> {
-    let starts_over = |finding: &&Finding| {
-        finding.code == Code::JobInterrupted && finding.severity == Severity::Info
-    };
-    let jobs =
-        Vec::from_iter(doc.findings.iter().filter(starts_over).map(|job| job.object.name.clone()));
-    let jobs = (!jobs.is_empty()).then(|| {
-        let (job, names) =
-            (words::agreeing(jobs.len(), "Job", "Jobs"), words::some_in_words(&jobs, words::NAMED));
-        format!("{job} {names} {} interrupted", words::agreeing(jobs.len(), "is", "are"))
-    });
-    let costs = |finding: &&Finding| match (finding.code, finding.object.kind.as_str()) {
-        (Code::JobInterrupted | Code::LocalData, _)
-        | (Code::ReplicaNeverReady, "Pod")
-        | (_, "Job") => finding.counts(),
-        _ => false,
-    };
-    let others = doc.findings.iter().filter(costs).map(|finding| finding.message.clone());
-    let stops = doc.losses.iter().filter(|loss| loss.lowest == 0).find_map(|loss| loss.stops);
-    stops.map(str::to_owned).into_iter().chain(others.take(2)).chain(jobs).collect()
-}
-
-/// What the commands do.
-pub fn what_to_do(way: &Way) -> String {
-    let commands = match way.before.iter().filter(|line| !line.starts_with('#')).count() {
-        0 => "command below".to_owned(),
-        more => format!("{} commands below", more + 1),
-    };
-    match way.steps.as_slice() {
-        [] => format!("run the {commands}"),
-        [drain] => format!("{drain} ({commands})"),
-        [before @ .., drain] if before.len() > 2 => {
-            format!("{}. Then {drain} ({commands})", words::some_in_words(before, before.len()))
-        }
-        [before @ .., drain] => format!("{}, then {drain} ({commands})", before.join(", ")),
-    }
-}
-
 /// The commands of the ways.
 pub fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
     let shown = if wide { doc.ways.len() } else { 1 };
@@ -151,15 +111,6 @@ pub fn commands(doc: &DrainPreflight, way: &Way) -> Vec<Block> {
     };
     let drain = before.iter().chain([&way.drain_command]).map(command);
     drain.chain([Prose::text(after).into()]).chain(way.after.iter().map(command)).collect()
-}
-
-/// The drain as it was asked for.
-pub fn plain(doc: &DrainPreflight) -> Way {
-    Way {
-        in_turn: doc.uncordon.is_none(),
-        after: Vec::from_iter(doc.uncordon.clone()),
-        ..Way::of(doc.drain_command.clone(), doc.drain.outcome, doc.drain.certainty, doc.verdict)
-    }
 }
 
 /// What makes a way out impossible, or one without downtime.

@@ -14,7 +14,7 @@ use libtest_mimic::{Failed, Trial};
 use serde_json::Value;
 
 use crate::api::{Api, text};
-use crate::catalog::drainers::{self, Happened};
+use crate::drainers::{self, Happened};
 use crate::cluster::Cluster;
 use crate::scene::{self, Scene};
 use crate::{load, quiet};

@@ -168,7 +168,7 @@ fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPrefligh
         models: Vec::new(),
         moving: Vec::new(),
         node_loads: Vec::new(),
-        reboot: crate::render::control_plane::Reboot {
+        reboot: crate::document::control_plane::Reboot {
             verdict: Verdict::Safe,
             findings: Vec::new(),
         },

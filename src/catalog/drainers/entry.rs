@@ -4,6 +4,7 @@ use crate::document::drained_by::{Afterwards, DrainedBy};
 use crate::kubernetes::drain::{DrainFlags, Exception};
 
 use super::marks::Mark;
+use crate::document::words::minutes;
 
 /// A drainer. Its values are its defaults.
 #[derive(Clone, Copy, Debug)]
@@ -242,13 +243,5 @@ impl Drainer {
             afterwards,
             skips: self.end == End::Skips && !self.keeps_cordon,
         }
-    }
-}
-
-/// A time in words.
-pub fn minutes(minutes: u64) -> String {
-    match minutes {
-        whole if whole >= 60 && whole.is_multiple_of(60) => format!("{} h", whole / 60),
-        minutes => format!("{minutes} min"),
     }
 }

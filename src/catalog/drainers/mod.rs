@@ -14,7 +14,7 @@ mod marks;
 mod patience;
 mod table;
 
-pub use entry::{Demand, Drainer, End, Limit, NewNode, OldNode, Order, Pods, Setting, minutes};
+pub use entry::{Demand, Drainer, End, Limit, NewNode, OldNode, Order, Pods, Setting};
 pub use marks::{Hold, Mark, at_work, owners};
 pub use patience::{as_set, flag_values, set_in};
 pub use table::DRAINERS;

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 
 use crate::checks::{finding, listed, object};
 use crate::document::codes::Code;
+use crate::document::control_plane::Reboot;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity, Verdict};
+use crate::document::models::{ModelFate, MovingStep, ServedModel};
 use crate::gpustack::{models, moving};
 use crate::kubernetes::drain::{Filtered, Refusal};
-use crate::render::control_plane::Reboot;
-use crate::render::models::{ModelFate, MovingStep, ServedModel};
 use crate::simulation::ids::CandidateId;
 use crate::simulation::model::Candidate;
 

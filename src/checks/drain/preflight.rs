@@ -10,11 +10,10 @@ use crate::document::accepted::Accepted;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Certainty, Finding, NotAssessed, Verdict};
 use crate::document::gap::Gap;
+use crate::document::header::Header;
 use crate::document::kubectl::Kubectl;
 use crate::document::outcome::DrainOutcome;
-use crate::document::preflight::{
-    DrainPreflight, DrainResult, EvictionRow, Header, Span, WorkloadLoss,
-};
+use crate::document::preflight::{DrainPreflight, DrainResult, EvictionRow, Span, WorkloadLoss};
 use crate::document::provided::Provided;
 use crate::document::words::NAMED;
 use crate::gpustack::install::Found;

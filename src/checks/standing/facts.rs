@@ -7,6 +7,7 @@ use std::rc::Rc;
 use crate::cluster::objects::{DaemonSet, Deployment, Lease, Node, Pod, PodSpec, StringMap};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::kubectl::Kubectl;
+use crate::document::placement::ReplicaState;
 use crate::gpustack::components::{ComponentId, Election, INSTANCE, NAME, PART_OF};
 use crate::gpustack::install::{Install, Mode};
 use crate::gpustack::serving;
@@ -17,7 +18,6 @@ use crate::kubernetes::leases::{self, Holder};
 use crate::kubernetes::scheduling::{self, Decision, NodeChoice, Placement};
 use crate::kubernetes::surge::{self, Surge};
 use crate::kubernetes::workloads::{self, WorkloadKey};
-use crate::render::placement::ReplicaState;
 
 use super::budgets::Budgets;
 

@@ -3,9 +3,9 @@
 use crate::checks::count;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Remedy};
+use crate::document::placement::ReplicaState;
 use crate::gpustack::components::{COMPONENT, ComponentId, Loss, PART_OF};
 use crate::gpustack::values;
-use crate::render::placement::ReplicaState;
 
 use super::facts::{Facts, Workload};
 use super::{about, at_risk, gap, remedy, scale, spread};

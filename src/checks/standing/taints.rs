@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use crate::checks::listed;
 use crate::document::codes::Code;
 use crate::document::finding::Finding;
+use crate::document::placement::ReplicaState;
 use crate::gpustack::values;
 use crate::kubernetes::scheduling::{self, NodeChoice, Written};
-use crate::render::placement::ReplicaState;
 
 use super::facts::Facts;
 use super::{at_risk, remedy};

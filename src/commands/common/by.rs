@@ -5,9 +5,9 @@ use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use crate::catalog::drainers::{self, DRAINERS, Drainer};
 use crate::checks::drain::preflight::Request;
 use crate::cluster::snapshot::Snapshot;
+use crate::document::run::OtherDrainer;
 use crate::gpustack::install::Found;
 use crate::maintenance::drainer_run::{self, Asked};
-use crate::render::run::OtherDrainer;
 
 /// Up to so many nodes the answers for other drainers are added unasked.
 const FEW: usize = 30;

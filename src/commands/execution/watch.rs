@@ -8,10 +8,10 @@ use crate::cluster::live::Reader;
 use crate::cluster::objects::{Pod, Service};
 use crate::cluster::snapshot::{Reason, Scope, Snapshot, Source};
 use crate::commands::common::failure::Failure;
+use crate::document::drain_report::LeaderMove;
 use crate::document::preflight::DrainPreflight;
 use crate::kubernetes::drain::{self, DrainFlags, Filtered};
 use crate::kubernetes::endpoints::PodRoute;
-use crate::render::drain_report::LeaderMove;
 
 /// Above this many namespaces their pods are read in one list.
 const NAMESPACES_EACH: usize = 8;

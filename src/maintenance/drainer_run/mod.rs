@@ -22,13 +22,13 @@ use crate::checks::assessed::{header, sort};
 use crate::checks::drain::preflight::{self, Request, Wanted};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::downtime::Downtime;
+use crate::document::each::{DrainPreflights, NodePreflight, of_node};
 use crate::document::finding::{Certainty, Verdict};
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{Action, DrainPreflight, EvictionRow, Span};
+use crate::document::run::DrainerRun;
 use crate::gpustack::install::Found;
 use crate::remediation;
-use crate::render::each::{DrainPreflights, NodePreflight, of_node};
-use crate::render::run::{DrainerInfo, DrainerRun};
 use crate::simulation::before::Before;
 use crate::simulation::successor::Changes;
 
@@ -103,7 +103,7 @@ pub fn each(snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> DrainP
         nodes: rows,
         findings,
         not_assessed: not_assessed.into_iter().collect(),
-        by: Some(DrainerInfo::of(asked.drainer)),
+        by: Some(summary::drainer_info(asked.drainer)),
         other_drainers: Vec::new(),
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use typed_arena::Arena;
 
-use crate::catalog::drainers::{self, Demand, Drainer, OldNode, Pods, Setting};
+use crate::catalog::drainers::{self, Demand, Drainer, NewNode, OldNode, Pods, Setting};
 use crate::checks::assessed::{header, sort};
 use crate::checks::budgets::demand;
 use crate::checks::{count, finding, object};
@@ -12,19 +12,19 @@ use crate::cluster::objects::{Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::{Assumed, Snapshot};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Helps, NotAssessed, Remedy, Severity, Verdict};
+use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
-use crate::document::preflight::{DrainResult, EvictionRow, Header, NodeResult, Span};
+use crate::document::preflight::{DrainResult, EvictionRow, NodeResult, Span};
 use crate::document::provided::Provided;
+use crate::document::run::{DrainerInfo, DrainerRun, ForcedPod, RunStep, SettingInfo};
 use crate::gpustack::install::Found;
 use crate::kubernetes::drain;
+use crate::maintenance::drainer_run::cluster::{self, LocalClaim};
+use crate::maintenance::drainer_run::{Asked, Turn, kured};
 use crate::remediation;
-use crate::render::run::{DrainerInfo, DrainerRun, ForcedPod, RunStep, SettingInfo};
 use crate::simulation::before::Before;
 use crate::simulation::successor::first_name;
 use crate::text::shell::shell_quote;
-
-use crate::maintenance::drainer_run::cluster::{self, LocalClaim};
-use crate::maintenance::drainer_run::{Asked, Turn, kured};
 
 /// Up to so many nodes more are tried where pods stay Pending.
 const MORE: usize = 5;
@@ -112,7 +112,7 @@ pub(super) fn document(
             provided: Provided::all(open.iter()).filter(|_| verdict == Verdict::Unknown),
             ..with_open(drainer, header("DrainerRun", end.snapshot, end.found.one()))
         },
-        by: DrainerInfo::of(drainer),
+        by: drainer_info(drainer),
         nodes: request.nodes.clone(),
         verdict,
         done: match drainer.end {
@@ -407,4 +407,33 @@ fn told(asked: &Asked<'_>, setting: &Setting, stopped: &[&Turn], end: &End<'_>) 
         words => Some(words.iter().map(|word| shell_quote(word)).collect::<Vec<_>>().join(" ")),
     };
     SettingInfo { text: setting.text.to_owned(), command }
+}
+
+/// Builds the document's description of a drainer.
+pub(super) fn drainer_info(drainer: &Drainer) -> DrainerInfo {
+    DrainerInfo {
+        name: drainer.name,
+        title: drainer.title,
+        patience_minutes: drainer.patience,
+        end: match drainer.end {
+            drainers::End::Never => "never",
+            drainers::End::Fails => "fails",
+            drainers::End::Breaks => "breaks",
+            drainers::End::Skips => "skips",
+            drainers::End::Refuses => "refuses",
+        },
+        new_node: match drainer.new_node {
+            NewNode::None => "none",
+            NewNode::First | NewNode::AllFirst => "first",
+            NewNode::Last => "last",
+            NewNode::WhenPending => "when-pending",
+        },
+        old_node: match drainer.old_node {
+            OldNode::Gone => "gone",
+            OldNode::Wiped => "wiped",
+            OldNode::Returns => "returns",
+        },
+        says: drainer.says,
+        subject: drainer.subject(),
+    }
 }

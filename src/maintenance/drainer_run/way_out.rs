@@ -10,14 +10,14 @@ use crate::document::downtime::{Downtime, Fate};
 use crate::document::finding::Certainty;
 use crate::document::hindrance::Hindrance;
 use crate::document::outcome::DrainOutcome;
-use crate::document::preflight::Way;
+use crate::document::plan::Way;
+use crate::document::run::DrainerRun;
 use crate::gpustack::install::Found;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::eviction;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::maintenance::stuck::without_awaited;
 use crate::remediation::{self, what_if};
-use crate::render::run::DrainerRun;
 
 use crate::maintenance::drainer_run::Asked;
 

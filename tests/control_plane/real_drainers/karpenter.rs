@@ -7,7 +7,7 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use crate::catalog::drainers::Happened;
+use crate::drainers::Happened;
 use crate::foreign::Foreign;
 
 use super::{BUDGET, Case, Stage};

@@ -10,7 +10,7 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use crate::api::text;
-use crate::catalog::drainers::{self, Happened};
+use crate::drainers::{self, Happened};
 use crate::in_cluster::{as_pod, example};
 
 use super::{BUDGET, Case, Stage};

@@ -1,0 +1,152 @@
+//! A plan for a drain: the commands before it, the drain itself, and the commands that undo
+//! the changes afterwards.
+
+use serde::{Serialize, Serializer};
+
+use crate::document::codes::Code;
+use crate::document::downtime::Downtime;
+use crate::document::finding::{Certainty, Finding, Severity, Verdict};
+use crate::document::outcome::DrainOutcome;
+use crate::document::preflight::DrainPreflight;
+use crate::document::words;
+
+/// What a drain costs apart from downtime: lost work and data, and pods that need help.
+pub fn remarks(doc: &DrainPreflight) -> Vec<String> {
+    let starts_over = |finding: &&Finding| {
+        finding.code == Code::JobInterrupted && finding.severity == Severity::Info
+    };
+    let jobs =
+        Vec::from_iter(doc.findings.iter().filter(starts_over).map(|job| job.object.name.clone()));
+    let jobs = (!jobs.is_empty()).then(|| {
+        let (job, names) =
+            (words::agreeing(jobs.len(), "Job", "Jobs"), words::some_in_words(&jobs, words::NAMED));
+        format!("{job} {names} {} interrupted", words::agreeing(jobs.len(), "is", "are"))
+    });
+    let costs = |finding: &&Finding| match (finding.code, finding.object.kind.as_str()) {
+        (Code::JobInterrupted | Code::LocalData, _)
+        | (Code::ReplicaNeverReady, "Pod")
+        | (_, "Job") => finding.counts(),
+        _ => false,
+    };
+    let others = doc.findings.iter().filter(costs).map(|finding| finding.message.clone());
+    let stops = doc.losses.iter().filter(|loss| loss.lowest == 0).find_map(|loss| loss.stops);
+    stops.map(str::to_owned).into_iter().chain(others.take(2)).chain(jobs).collect()
+}
+
+/// What the commands do.
+pub fn what_to_do(way: &Way) -> String {
+    let commands = match way.before.iter().filter(|line| !line.starts_with('#')).count() {
+        0 => "command below".to_owned(),
+        more => format!("{} commands below", more + 1),
+    };
+    match way.steps.as_slice() {
+        [] => format!("run the {commands}"),
+        [drain] => format!("{drain} ({commands})"),
+        [before @ .., drain] if before.len() > 2 => {
+            format!("{}. Then {drain} ({commands})", words::some_in_words(before, before.len()))
+        }
+        [before @ .., drain] => format!("{}, then {drain} ({commands})", before.join(", ")),
+    }
+}
+
+/// The drain as it was asked for.
+pub fn plain(doc: &DrainPreflight) -> Way {
+    Way {
+        in_turn: doc.uncordon.is_none(),
+        after: Vec::from_iter(doc.uncordon.clone()),
+        ..Way::of(doc.drain_command.clone(), doc.drain.outcome, doc.drain.certainty, doc.verdict)
+    }
+}
+
+/// A workload that runs fewer replicas for a while. In documents it is a sentence.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FewerReplicas {
+    pub name: String,
+    /// How many, and until when; without its end.
+    pub said: String,
+    pub certain: bool,
+}
+
+impl Serialize for FewerReplicas {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(&self.said)
+    }
+}
+
+impl Way {
+    /// A drain without any change.
+    pub fn of(
+        drain_command: String,
+        outcome: DrainOutcome,
+        certainty: Certainty,
+        verdict: Verdict,
+    ) -> Self {
+        Self {
+            downtime: Vec::new(),
+            fewer_replicas: Vec::new(),
+            steps: Vec::new(),
+            remarks: Vec::new(),
+            as_it_is: false,
+            needs_nodes: false,
+            in_two_parts: false,
+            in_turn: false,
+            dry_run: false,
+            delete_node: None,
+            before: Vec::new(),
+            drain_command,
+            after: Vec::new(),
+            lasting: Vec::new(),
+            outcome,
+            verdict,
+            certainty,
+        }
+    }
+}
+
+/// A way out of a drain that does not finish, or takes something down. It was simulated.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Way {
+    /// What goes down all the same, and until when.
+    pub downtime: Vec<Downtime>,
+    /// Workloads that run half of their replicas or less for a while, a sentence each.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub fewer_replicas: Vec<FewerReplicas>,
+    /// What the commands do, a few words each.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub steps: Vec<String>,
+    /// What else it costs, a clause each.
+    #[serde(skip)]
+    pub remarks: Vec<String>,
+    /// Whether it is the drain that was asked about, as no change helps.
+    #[serde(skip)]
+    pub as_it_is: bool,
+    /// Whether what was changed can be put back only once the nodes are uncordoned.
+    #[serde(skip)]
+    pub needs_nodes: bool,
+    /// Whether a drain of other pods comes before it.
+    #[serde(skip)]
+    pub in_two_parts: bool,
+    /// Whether its command drains and uncordons one node after the other.
+    #[serde(skip)]
+    pub in_turn: bool,
+    /// Whether the last command before the drain is a dry run of it, which may fail.
+    #[serde(skip)]
+    pub dry_run: bool,
+    /// Of a node that does not answer: what has its pods replaced if the machine is gone for good.
+    #[serde(skip)]
+    pub delete_node: Option<String>,
+    /// Commands before the drain, in their order.
+    pub before: Vec<String>,
+    pub drain_command: String,
+    /// Commands after the work on the nodes, which put everything back.
+    pub after: Vec<String>,
+    /// What to set where the changes would last, so that no drain needs them again.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub lasting: Vec<String>,
+    /// How the drain then ends.
+    pub outcome: DrainOutcome,
+    pub verdict: Verdict,
+    /// Whether it ends so wherever the scheduler puts new pods.
+    pub certainty: Certainty,
+}
