@@ -6,7 +6,8 @@
 use std::collections::BTreeSet;
 
 use divan::{Bencher, black_box};
-use gpustack_ha::cluster::kinds::{Kind, Listings};
+use gpustack_ha::cluster::kinds::Kind;
+use gpustack_ha::cluster::listings::Listings;
 use gpustack_ha::cluster::snapshot::{Scope, Snapshot};
 use gpustack_ha::kubernetes::drain::DrainFlags;
 use gpustack_ha::kubernetes::scheduling::{Incoming, Placement, decide};

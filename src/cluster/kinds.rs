@@ -2,8 +2,6 @@
 
 use std::fmt;
 
-use serde::Serialize;
-
 /// How a kind is named and reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct KindInfo {
@@ -19,8 +17,69 @@ pub struct KindInfo {
     pub namespaced: bool,
 }
 
-/// Declares the kinds, the snapshot's listing of each, and how an object enters it.
-macro_rules! kinds {
+/// Passes the table of kinds to the macro `$declare`. It generates both [`Kind`] and
+/// [`Listings`](super::listings::Listings), so a new kind needs only one row here.
+///
+/// A row is `Variant => field: Type, (group, version, plural, kind, namespaced);`.
+macro_rules! kind_table {
+    ($declare:ident) => {
+        $declare! {
+            Node => nodes: Node, ("", "v1", "nodes", "Node", false);
+            Namespace => namespaces: Namespace, ("", "v1", "namespaces", "Namespace", false);
+            Pod => pods: Pod, ("", "v1", "pods", "Pod", true);
+            Deployment => deployments: Deployment, ("apps", "v1", "deployments", "Deployment", true);
+            ReplicaSet => replica_sets: ReplicaSet, ("apps", "v1", "replicasets", "ReplicaSet", true);
+            ReplicationController => replication_controllers: ReplicaSet, ("", "v1", "replicationcontrollers", "ReplicationController", true);
+            StatefulSet => stateful_sets: StatefulSet, ("apps", "v1", "statefulsets", "StatefulSet", true);
+            DaemonSet => daemon_sets: DaemonSet, ("apps", "v1", "daemonsets", "DaemonSet", true);
+            Job => jobs: Job, ("batch", "v1", "jobs", "Job", true);
+            /// Autoscalers of workloads.
+            HorizontalPodAutoscaler => autoscalers: HorizontalPodAutoscaler, ("autoscaling", "v2", "horizontalpodautoscalers", "HorizontalPodAutoscaler", true);
+            PodDisruptionBudget => budgets: PodDisruptionBudget, ("policy", "v1", "poddisruptionbudgets", "PodDisruptionBudget", true);
+            Service => services: Service, ("", "v1", "services", "Service", true);
+            EndpointSlice => endpoint_slices: EndpointSlice, ("discovery.k8s.io", "v1", "endpointslices", "EndpointSlice", true);
+            MutatingWebhookConfiguration => mutating_webhooks: WebhookConfiguration, ("admissionregistration.k8s.io", "v1", "mutatingwebhookconfigurations", "MutatingWebhookConfiguration", false);
+            ValidatingWebhookConfiguration => validating_webhooks: WebhookConfiguration, ("admissionregistration.k8s.io", "v1", "validatingwebhookconfigurations", "ValidatingWebhookConfiguration", false);
+            /// Registrations of aggregated APIs.
+            ApiService => api_services: ApiService, ("apiregistration.k8s.io", "v1", "apiservices", "APIService", false);
+            CustomResourceDefinition => custom_resources: CustomResourceDefinition, ("apiextensions.k8s.io", "v1", "customresourcedefinitions", "CustomResourceDefinition", false);
+            Lease => leases: Lease, ("coordination.k8s.io", "v1", "leases", "Lease", true);
+            /// Claims for storage.
+            PersistentVolumeClaim => claims: PersistentVolumeClaim, ("", "v1", "persistentvolumeclaims", "PersistentVolumeClaim", true);
+            PersistentVolume => volumes: PersistentVolume, ("", "v1", "persistentvolumes", "PersistentVolume", false);
+            StorageClass => storage_classes: StorageClass, ("storage.k8s.io", "v1", "storageclasses", "StorageClass", false);
+            /// The CSI drivers of each node.
+            CsiNode => csi_nodes: CsiNode, ("storage.k8s.io", "v1", "csinodes", "CSINode", false);
+            CsiDriver => csi_drivers: CsiDriver, ("storage.k8s.io", "v1", "csidrivers", "CSIDriver", false);
+            /// Volumes attached to nodes.
+            VolumeAttachment => volume_attachments: VolumeAttachment, ("storage.k8s.io", "v1", "volumeattachments", "VolumeAttachment", false);
+            /// Dynamic resource claims.
+            ResourceClaim => resource_claims: ResourceClaim, ("resource.k8s.io", "v1", "resourceclaims", "ResourceClaim", true);
+            DeviceClass => device_classes: DeviceClass, ("resource.k8s.io", "v1", "deviceclasses", "DeviceClass", false);
+            ResourceQuota => quotas: ResourceQuota, ("", "v1", "resourcequotas", "ResourceQuota", true);
+            LimitRange => limit_ranges: LimitRange, ("", "v1", "limitranges", "LimitRange", true);
+            ServiceAccount => service_accounts: ServiceAccount, ("", "v1", "serviceaccounts", "ServiceAccount", true);
+            PriorityClass => priority_classes: PriorityClass, ("scheduling.k8s.io", "v1", "priorityclasses", "PriorityClass", false);
+            RuntimeClass => runtime_classes: RuntimeClass, ("node.k8s.io", "v1", "runtimeclasses", "RuntimeClass", false);
+            ValidatingAdmissionPolicy => admission_policies: ValidatingAdmissionPolicy, ("admissionregistration.k8s.io", "v1", "validatingadmissionpolicies", "ValidatingAdmissionPolicy", false);
+            /// Bindings of validating admission policies.
+            ValidatingAdmissionPolicyBinding => admission_policy_bindings: ValidatingAdmissionPolicyBinding, ("admissionregistration.k8s.io", "v1", "validatingadmissionpolicybindings", "ValidatingAdmissionPolicyBinding", false);
+            MutatingAdmissionPolicy => mutating_policies: ValidatingAdmissionPolicy, ("admissionregistration.k8s.io", "v1", "mutatingadmissionpolicies", "MutatingAdmissionPolicy", false);
+            /// Bindings of mutating admission policies.
+            MutatingAdmissionPolicyBinding => mutating_policy_bindings: ValidatingAdmissionPolicyBinding, ("admissionregistration.k8s.io", "v1", "mutatingadmissionpolicybindings", "MutatingAdmissionPolicyBinding", false);
+            /// Members of etcd, as k0s keeps them.
+            EtcdMember => etcd_members: EtcdMember, ("etcd.k0sproject.io", "v1beta1", "etcdmembers", "EtcdMember", false);
+            /// What Karpenter knows of its nodes.
+            NodeClaim => node_claims: NodeClaim, ("karpenter.sh", "v1", "nodeclaims", "NodeClaim", false);
+            /// Machines of Cluster API.
+            Machine => machines: Machine, ("cluster.x-k8s.io", "v1beta2", "machines", "Machine", true);
+        }
+    };
+}
+
+pub(super) use kind_table;
+
+macro_rules! declare_kind {
     ($($(#[$meta:meta])* $variant:ident => $field:ident: $object:ident, ($group:literal, $version:literal, $plural:literal, $kind:literal, $namespaced:literal);)*) => {
         /// A kind of object that is read.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -35,213 +94,10 @@ macro_rules! kinds {
                 match self { $(Kind::$variant => KindInfo { kind: $kind, group: $group, version: $version, plural: $plural, namespaced: $namespaced },)* }
             }
         }
-
-        /// What was read of each kind.
-        #[derive(Clone, Debug)]
-        pub struct Listings { $($(#[$meta])* pub $field: super::snapshot::Listing<super::objects::$object>,)* }
-
-        impl Default for Listings {
-            fn default() -> Self {
-                Self { $($field: super::snapshot::Listing::new(Kind::$variant),)* }
-            }
-        }
-
-        impl Listings {
-            /// Adds an object of the kind.
-            ///
-            /// # Errors
-            /// A field of a wrong type, as told by the deserializer.
-            pub fn insert<'de, D: serde::Deserializer<'de>>(&mut self, kind: Kind, object: D) -> Result<(), D::Error> {
-                match kind { $(Kind::$variant => self.$field.insert(serde::Deserialize::deserialize(object)?),)* }
-                Ok(())
-            }
-
-            /// Adds the object of the kind with which JSON text begins, and gives its length in
-            /// bytes; `None` where the text ends before the object does.
-            ///
-            /// # Errors
-            /// Text that is not JSON, or a field of a wrong type.
-            pub fn insert_first(&mut self, kind: Kind, text: &str) -> serde_json::Result<Option<usize>> {
-                match kind { $(Kind::$variant => Ok(super::shared::from_text(|| first(text))?.map(|(object, length)| {
-                    self.$field.insert(object);
-                    length
-                })),)* }
-            }
-
-            /// Adds what another reading gave; where both have an object, settling keeps the
-            /// other's.
-            pub fn absorb(&mut self, other: Self) {
-                $(self.$field.absorb(other.$field);)*
-            }
-
-            /// Records what came of reading a part of the kind.
-            pub fn cover(&mut self, kind: Kind, scope: super::snapshot::Scope, outcome: Result<(), super::snapshot::NotRead>) {
-                match kind { $(Kind::$variant => self.$field.cover(scope, outcome),)* }
-            }
-
-            /// Whether anything of the kind was read or tried.
-            pub fn tried(&self, kind: Kind) -> bool {
-                match kind { $(Kind::$variant => self.$field.tried(),)* }
-            }
-
-            /// Whether a part of the kind was read whole.
-            pub fn covered(&self, kind: Kind, scope: &super::snapshot::Scope) -> bool {
-                match kind { $(Kind::$variant => self.$field.covered(scope).is_ok(),)* }
-            }
-
-            /// What came of reading the kind's parts.
-            pub fn coverage(&self, kind: Kind) -> impl Iterator<Item = (&super::snapshot::Scope, &Result<(), super::snapshot::NotRead>)> {
-                match kind { $(Kind::$variant => self.$field.coverage(),)* }
-            }
-
-            /// Gives every object of the kind as JSON on one line, with the fields that are read.
-            ///
-            /// # Errors
-            /// What `take` fails with.
-            pub fn lines(&self, kind: Kind, mut take: impl FnMut(String) -> std::io::Result<()>) -> std::io::Result<()> {
-                let api_version = kind.api_version();
-                match kind { $(Kind::$variant => for object in self.$field.seen() {
-                    take(serde_json::to_string(&Typed { api_version: &api_version, kind: kind.info().kind, object })?)?;
-                },)* }
-                Ok(())
-            }
-
-            /// The metadata of every object of the kind.
-            pub fn metas(&self, kind: Kind) -> Box<dyn Iterator<Item = &super::objects::Meta> + '_> {
-                self.metas_from(kind, 0)
-            }
-
-            /// The same without the first ones.
-            pub fn metas_from(&self, kind: Kind, first: usize) -> Box<dyn Iterator<Item = &super::objects::Meta> + '_> {
-                match kind { $(Kind::$variant => Box::new(self.$field.seen().iter().skip(first).map(super::snapshot::Object::meta)),)* }
-            }
-
-            /// An object of the kind as JSON, with the fields that are read.
-            pub fn json(&self, kind: Kind, namespace: &str, name: &str) -> Option<serde_json::Value> {
-                match kind { $(Kind::$variant => super::objects::from_json(self.$field.find(namespace, name)?).ok(),)* }
-            }
-
-            /// Puts an object of the kind in the place of the one of its name, if there is one.
-            ///
-            /// # Errors
-            /// A field of a wrong type.
-            pub fn store(&mut self, kind: Kind, object: serde_json::Value) -> serde_json::Result<()> {
-                match kind { $(Kind::$variant => self.$field.store(super::objects::from_json(&object)?),)* }
-                self.budgets.upgrade();
-                Ok(())
-            }
-
-            /// Takes an object of the kind out.
-            pub fn remove(&mut self, kind: Kind, namespace: &str, name: &str) {
-                match kind { $(Kind::$variant => self.$field.remove(namespace, name),)* }
-            }
-
-            /// How many objects of the kind there are.
-            pub fn count(&self, kind: Kind) -> usize {
-                match kind { $(Kind::$variant => self.$field.seen().len(),)* }
-            }
-
-            /// Puts namespaced objects that name no namespace into `default`.
-            pub fn default_namespace(&mut self) {
-                $(self.$field.default_namespace();)*
-            }
-
-            /// The namespaces in which something that was read lies.
-            pub fn namespaces(&self) -> std::collections::BTreeSet<&str> {
-                let mut found = std::collections::BTreeSet::new();
-                $(if $namespaced {
-                    found.extend(self.$field.seen().iter().map(|object| super::snapshot::Object::meta(object).namespace.as_str()));
-                })*
-                found
-            }
-
-            /// Sorts every listing by namespace and name; of objects given twice the last stays.
-            pub fn settle(&mut self) {
-                $(self.$field.settle();)*
-                self.budgets.upgrade();
-            }
-        }
     };
 }
 
-/// An object that says what it is.
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct Typed<'a, T: Serialize> {
-    api_version: &'a str,
-    kind: &'a str,
-    #[serde(flatten)]
-    object: &'a T,
-}
-
-/// The value with which JSON text begins, and its length in bytes; `None` where the text ends
-/// before it does. Text must not end within a number, of which nobody can tell whether it goes on.
-pub(super) fn first<T: serde::de::DeserializeOwned>(
-    text: &str,
-) -> serde_json::Result<Option<(T, usize)>> {
-    let mut values = serde_json::Deserializer::from_str(text).into_iter();
-    match values.next() {
-        Some(Ok(value)) => {
-            let length = values.byte_offset();
-            Ok(Some((value, length)))
-        }
-        Some(Err(error)) if error.is_eof() => Ok(None),
-        Some(Err(error)) => Err(error),
-        None => Ok(None),
-    }
-}
-
-kinds! {
-    Node => nodes: Node, ("", "v1", "nodes", "Node", false);
-    Namespace => namespaces: Namespace, ("", "v1", "namespaces", "Namespace", false);
-    Pod => pods: Pod, ("", "v1", "pods", "Pod", true);
-    Deployment => deployments: Deployment, ("apps", "v1", "deployments", "Deployment", true);
-    ReplicaSet => replica_sets: ReplicaSet, ("apps", "v1", "replicasets", "ReplicaSet", true);
-    ReplicationController => replication_controllers: ReplicaSet, ("", "v1", "replicationcontrollers", "ReplicationController", true);
-    StatefulSet => stateful_sets: StatefulSet, ("apps", "v1", "statefulsets", "StatefulSet", true);
-    DaemonSet => daemon_sets: DaemonSet, ("apps", "v1", "daemonsets", "DaemonSet", true);
-    Job => jobs: Job, ("batch", "v1", "jobs", "Job", true);
-    /// Autoscalers of workloads.
-    HorizontalPodAutoscaler => autoscalers: HorizontalPodAutoscaler, ("autoscaling", "v2", "horizontalpodautoscalers", "HorizontalPodAutoscaler", true);
-    PodDisruptionBudget => budgets: PodDisruptionBudget, ("policy", "v1", "poddisruptionbudgets", "PodDisruptionBudget", true);
-    Service => services: Service, ("", "v1", "services", "Service", true);
-    EndpointSlice => endpoint_slices: EndpointSlice, ("discovery.k8s.io", "v1", "endpointslices", "EndpointSlice", true);
-    MutatingWebhookConfiguration => mutating_webhooks: WebhookConfiguration, ("admissionregistration.k8s.io", "v1", "mutatingwebhookconfigurations", "MutatingWebhookConfiguration", false);
-    ValidatingWebhookConfiguration => validating_webhooks: WebhookConfiguration, ("admissionregistration.k8s.io", "v1", "validatingwebhookconfigurations", "ValidatingWebhookConfiguration", false);
-    /// Registrations of aggregated APIs.
-    ApiService => api_services: ApiService, ("apiregistration.k8s.io", "v1", "apiservices", "APIService", false);
-    CustomResourceDefinition => custom_resources: CustomResourceDefinition, ("apiextensions.k8s.io", "v1", "customresourcedefinitions", "CustomResourceDefinition", false);
-    Lease => leases: Lease, ("coordination.k8s.io", "v1", "leases", "Lease", true);
-    /// Claims for storage.
-    PersistentVolumeClaim => claims: PersistentVolumeClaim, ("", "v1", "persistentvolumeclaims", "PersistentVolumeClaim", true);
-    PersistentVolume => volumes: PersistentVolume, ("", "v1", "persistentvolumes", "PersistentVolume", false);
-    StorageClass => storage_classes: StorageClass, ("storage.k8s.io", "v1", "storageclasses", "StorageClass", false);
-    /// The CSI drivers of each node.
-    CsiNode => csi_nodes: CsiNode, ("storage.k8s.io", "v1", "csinodes", "CSINode", false);
-    CsiDriver => csi_drivers: CsiDriver, ("storage.k8s.io", "v1", "csidrivers", "CSIDriver", false);
-    /// Volumes attached to nodes.
-    VolumeAttachment => volume_attachments: VolumeAttachment, ("storage.k8s.io", "v1", "volumeattachments", "VolumeAttachment", false);
-    /// Dynamic resource claims.
-    ResourceClaim => resource_claims: ResourceClaim, ("resource.k8s.io", "v1", "resourceclaims", "ResourceClaim", true);
-    DeviceClass => device_classes: DeviceClass, ("resource.k8s.io", "v1", "deviceclasses", "DeviceClass", false);
-    ResourceQuota => quotas: ResourceQuota, ("", "v1", "resourcequotas", "ResourceQuota", true);
-    LimitRange => limit_ranges: LimitRange, ("", "v1", "limitranges", "LimitRange", true);
-    ServiceAccount => service_accounts: ServiceAccount, ("", "v1", "serviceaccounts", "ServiceAccount", true);
-    PriorityClass => priority_classes: PriorityClass, ("scheduling.k8s.io", "v1", "priorityclasses", "PriorityClass", false);
-    RuntimeClass => runtime_classes: RuntimeClass, ("node.k8s.io", "v1", "runtimeclasses", "RuntimeClass", false);
-    ValidatingAdmissionPolicy => admission_policies: ValidatingAdmissionPolicy, ("admissionregistration.k8s.io", "v1", "validatingadmissionpolicies", "ValidatingAdmissionPolicy", false);
-    /// Bindings of validating admission policies.
-    ValidatingAdmissionPolicyBinding => admission_policy_bindings: ValidatingAdmissionPolicyBinding, ("admissionregistration.k8s.io", "v1", "validatingadmissionpolicybindings", "ValidatingAdmissionPolicyBinding", false);
-    MutatingAdmissionPolicy => mutating_policies: ValidatingAdmissionPolicy, ("admissionregistration.k8s.io", "v1", "mutatingadmissionpolicies", "MutatingAdmissionPolicy", false);
-    /// Bindings of mutating admission policies.
-    MutatingAdmissionPolicyBinding => mutating_policy_bindings: ValidatingAdmissionPolicyBinding, ("admissionregistration.k8s.io", "v1", "mutatingadmissionpolicybindings", "MutatingAdmissionPolicyBinding", false);
-    /// Members of etcd, as k0s keeps them.
-    EtcdMember => etcd_members: EtcdMember, ("etcd.k0sproject.io", "v1beta1", "etcdmembers", "EtcdMember", false);
-    /// What Karpenter knows of its nodes.
-    NodeClaim => node_claims: NodeClaim, ("karpenter.sh", "v1", "nodeclaims", "NodeClaim", false);
-    /// Machines of Cluster API.
-    Machine => machines: Machine, ("cluster.x-k8s.io", "v1beta2", "machines", "Machine", true);
-}
+kind_table!(declare_kind);
 
 impl fmt::Display for Kind {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -3,13 +3,19 @@
 
 pub mod answers;
 pub mod connect;
+mod coverage;
 pub mod files;
 pub mod ids;
+pub mod input_error;
 pub mod kinds;
 pub mod kubeadm;
+pub mod listing;
+pub mod listings;
 pub mod live;
 pub mod objects;
+mod pod_overlay;
 pub mod pods;
+pub mod position;
 pub mod progress;
 pub mod protobuf;
 pub mod shared;

@@ -508,8 +508,7 @@ mod tests {
         for share in ["maxUnavailable: 1", "minAvailable: 2", "minAvailable: 3"] {
             let text = cluster(3, 3, &format!("{{{OVER_WEB}, {share}}}"), "");
             let mut snapshot = testing::without(&[Kind::ReplicaSet], &text);
-            snapshot.objects.replica_sets =
-                crate::cluster::snapshot::Listing::new(Kind::ReplicaSet);
+            snapshot.objects.replica_sets = crate::cluster::listing::Listing::new(Kind::ReplicaSet);
             let review = first(&snapshot);
             assert!(review.can_ever_allow().is_none(), "{share}: {:?}", review.ever);
         }

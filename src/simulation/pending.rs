@@ -6,8 +6,8 @@
 //! undecided if they could keep it off every node.
 
 use crate::cluster::ids::{NodeId, PodId};
+use crate::cluster::listing::Listing;
 use crate::cluster::objects::{Pod, PodSpec};
-use crate::cluster::snapshot::Listing;
 use crate::kubernetes::scheduling::load::Load;
 use crate::kubernetes::scheduling::{
     self, Decision, Incoming, NodeSet, Occupant, Placement, Prepared,

@@ -1,7 +1,8 @@
 //! The owners above an object (`k8s.io/apimachinery/pkg/apis/meta/v1/controller_ref.go`).
 
+use crate::cluster::listing::Object;
 use crate::cluster::objects::{Meta, OwnerReference};
-use crate::cluster::snapshot::{Object, Snapshot};
+use crate::cluster::snapshot::Snapshot;
 
 /// More owners than this do not stand above each other, unless files say that an object owns
 /// itself.

@@ -13,7 +13,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::kinds::{Kind, Listings};
+use crate::cluster::kinds::Kind;
+use crate::cluster::listings::Listings;
 use crate::cluster::objects::{Condition, Meta, Node, Pod};
 use crate::cluster::snapshot::Reason;
 

@@ -4,8 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::capture;
-use super::error::{InputError, plain};
-use crate::cluster::kinds::{Kind, Listings};
+use crate::cluster::input_error::{InputError, plain};
+use crate::cluster::kinds::Kind;
+use crate::cluster::listings::Listings;
 use crate::cluster::objects::Meta;
 use crate::cluster::snapshot::Scope;
 

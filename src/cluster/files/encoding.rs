@@ -2,8 +2,8 @@
 
 use encoding_rs::{Encoding, UTF_16BE, UTF_16LE};
 
-use super::error::InputError;
-use super::place::Place;
+use crate::cluster::input_error::InputError;
+use crate::cluster::position::Place;
 
 /// What to do about text that changes its encoding.
 pub(super) const APPENDED: &str = "a part of it is in UTF-16, as `>>` of Windows PowerShell \

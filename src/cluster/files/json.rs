@@ -9,13 +9,14 @@ use serde_json::value::RawValue;
 use serde_json::{Deserializer, Value};
 
 use super::encoding;
-use super::error::{InputError, plain};
 use super::node::{Mismatch, Node, Step};
-use super::place::Place;
 use super::sink::{Around, Item, Sink};
 use super::text::TextReader;
 use super::{DUMPED, FENCE, LOGS, LOGS_END, Limits};
-use crate::cluster::kinds::{Kind, Listings};
+use crate::cluster::input_error::{InputError, plain};
+use crate::cluster::kinds::Kind;
+use crate::cluster::listings::Listings;
+use crate::cluster::position::Place;
 
 /// The byte-order mark, with which each of several files begins that were put together.
 const MARK: char = '\u{feff}';

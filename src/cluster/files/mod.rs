@@ -11,10 +11,8 @@
 mod captures;
 mod contradictions;
 mod encoding;
-mod error;
 mod json;
 mod node;
-mod place;
 mod saved;
 mod sink;
 #[cfg(test)]
@@ -30,14 +28,13 @@ use std::path::{Path, PathBuf};
 use encoding_rs_io::DecodeReaderBytesBuilder;
 
 use self::captures::{Held, Reach};
-pub use self::error::InputError;
-use self::error::plain;
 use self::node::{Mismatch, Node};
-pub use self::place::Place;
 pub use self::saved::write;
 use self::sink::{Sink, Tally};
 use self::text::TextReader;
+use super::input_error::{InputError, plain};
 use super::kinds::Kind;
+use super::position::Place;
 use super::snapshot::{Assumed, NotRead, Reason, Scope, Snapshot, Source};
 
 /// With what `kubectl cluster-info dump` begins and ends a container's logs, between its lists.

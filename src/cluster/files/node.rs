@@ -11,7 +11,7 @@ use serde::{Deserialize, forward_to_deserialize_any};
 use serde_json::{Number, Value};
 use serde_saphyr::Spanned;
 
-use super::error::plain;
+use crate::cluster::input_error::plain;
 
 /// A value and its place, counted from the start of the parsed text; zero where that is not known.
 #[derive(Clone, Debug)]

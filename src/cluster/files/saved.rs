@@ -15,7 +15,7 @@ use std::io::{self, Write};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::error::{InputError, plain};
+use crate::cluster::input_error::{InputError, plain};
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{NotRead, Reason, Scope, ServerVersion, Snapshot};
 use crate::text::json::plain_json;

@@ -7,10 +7,11 @@ use serde::de::{DeserializeOwned, IgnoredAny, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer as _};
 
 use super::captures::{Held, Listed};
-use super::error::{InputError, plain};
 use super::saved;
-use crate::cluster::kinds::{Kind, Listings};
+use crate::cluster::input_error::{InputError, plain};
+use crate::cluster::kinds::Kind;
 use crate::cluster::kubeadm::ConfigMap;
+use crate::cluster::listings::Listings;
 
 /// What a document must have.
 pub(super) const EVERY_DOCUMENT: &str =

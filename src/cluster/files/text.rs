@@ -3,8 +3,8 @@
 use std::io::Read;
 
 use super::encoding;
-use super::error::InputError;
-use super::place::Place;
+use crate::cluster::input_error::InputError;
+use crate::cluster::position::Place;
 
 /// Bytes that are read at once.
 const PIECE: u64 = 1 << 20;

@@ -11,12 +11,13 @@ use serde_saphyr::budget::BudgetBreach;
 use serde_saphyr::options::NonFiniteFloatPolicy;
 use serde_saphyr::{Error, Options};
 
-use super::error::{InputError, plain};
 use super::node::{Data, Mismatch, Node};
-use super::place::Place;
 use super::sink::{Around, EVERY_DOCUMENT, Head, Item, Sink};
 use super::{DUMPED, FENCE, LOGS, LOGS_END};
-use crate::cluster::kinds::{Kind, Listings};
+use crate::cluster::input_error::{InputError, plain};
+use crate::cluster::kinds::Kind;
+use crate::cluster::listings::Listings;
+use crate::cluster::position::Place;
 
 /// Nesting of a document; serde_json's limit for JSON, and well above what the API server's types
 /// need.

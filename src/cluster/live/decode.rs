@@ -6,7 +6,8 @@ use serde::Deserialize;
 use super::Fault;
 use super::binary::{BinaryDecoder, MEDIA_TYPE};
 use super::json::JsonDecoder;
-use crate::cluster::kinds::{Kind, Listings};
+use crate::cluster::kinds::Kind;
+use crate::cluster::listings::Listings;
 use crate::cluster::protobuf::MAGIC;
 
 /// Bytes of one object. etcd takes 1.5 MB by default; nobody runs it with ten times that.

@@ -7,7 +7,8 @@ use serde::de::IgnoredAny;
 use super::Fault;
 use super::decode::{MAX_OBJECT, Page, Receiver, STEP};
 use crate::cluster::connect::shown;
-use crate::cluster::kinds::{Kind, first};
+use crate::cluster::kinds::Kind;
+use crate::cluster::listings::first;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]

@@ -4,7 +4,8 @@ use std::path::Path;
 
 use crate::checks::assessed::Request;
 use crate::cluster::connect::flags::ConnectionFlags;
-use crate::cluster::files::{self, InputError};
+use crate::cluster::files;
+use crate::cluster::input_error::InputError;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{Assumed, NotRead, Reason, Snapshot};
 use crate::document::accepted::Accepted;

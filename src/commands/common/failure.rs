@@ -1,7 +1,7 @@
 //! Why a command cannot answer.
 
 use crate::cluster::connect::ConnectError;
-use crate::cluster::files::InputError;
+use crate::cluster::input_error::InputError;
 use crate::document::kubectl::Kubectl;
 use crate::text::harmless;
 

@@ -7,10 +7,11 @@ pub mod job;
 pub mod replica_set;
 pub mod stateful_set;
 
+use crate::cluster::listing::Object;
 use crate::cluster::objects::{
     DaemonSet, Deployment, Job, OwnerReference, Pod, PodTemplate, ReplicaSet, StatefulSet,
 };
-use crate::cluster::snapshot::{NotRead, Object, Snapshot};
+use crate::cluster::snapshot::{NotRead, Snapshot};
 
 use super::selectors;
 

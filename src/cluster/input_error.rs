@@ -4,7 +4,7 @@ use std::fmt;
 
 use crate::text::width;
 
-use super::place::Place;
+use super::position::Place;
 
 /// Longest part of an untrusted text or line that is shown, in characters.
 const SHOWN: usize = 120;
