@@ -22,6 +22,8 @@ pub mod document;
 pub mod gpustack;
 pub mod inference;
 pub mod kubernetes;
+#[cfg(test)]
+mod layers;
 pub mod maintenance;
 pub mod remediation;
 pub mod render;
