@@ -1,60 +1,59 @@
-//! What the API server answered when it was asked to try what a drain does, without storing it.
+//! Results of server-side dry runs of a drain's evictions and pod creations.
 //!
-//! It is kept beside the objects of a snapshot, and is empty unless the server was asked. What only
-//! its present state refuses, a budget that refills or a quota that the old pod still fills, is no
-//! refusal here: the simulation foretells that.
+//! They are stored in the snapshot, and are empty unless dry runs were requested. A temporary
+//! rejection, by an exhausted PDB or by a quota that the old pod still uses, does not count as a
+//! denial. The simulation predicts those.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::objects::{Pod, PodSpec};
 
-/// A refusal by admission: a policy, a webhook, a plugin.
+/// A rejection by an admission policy, webhook or plugin.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Denied {
-    /// The HTTP status.
+    /// The HTTP status code.
     pub status: u16,
-    /// The server's words; untrusted text.
+    /// The server's message, which is untrusted.
     pub message: String,
 }
 
 impl Denied {
-    /// Whether kubectl sends a refused eviction again until it passes
+    /// Returns whether `kubectl drain` keeps retrying an eviction with this status
     /// (`k8s.io/kubectl/pkg/drain/drain.go`).
     pub const fn retried(&self) -> bool {
         self.status == 429
     }
 }
 
-/// What becomes of a replacement.
+/// The result of creating a replacement pod in a dry run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Replacement {
-    /// It is created as this, with all that admission adds.
+    /// The pod is admitted with this spec, which includes all mutations.
     Admitted(Arc<PodSpec>),
-    /// Admission takes it, and a quota has no room for it now.
+    /// The pod passes admission, except for a quota that is currently full.
     NoRoomNow,
-    /// It is refused, whatever else goes on.
+    /// The pod is rejected for a reason that the drain does not change.
     Denied(Denied),
 }
 
-/// Something that the server could not be asked.
+/// A dry run that could not be performed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Unasked {
-    /// What would have been known.
+    /// What the dry run would have checked.
     pub what: String,
-    /// Why it is not.
+    /// Why it was not performed.
     pub why: String,
 }
 
 /// Namespace and name of a pod.
 type Name = (String, String);
 
-/// The answers, by the pod of the drained node that they are about.
+/// Dry-run results, keyed by the pod on the drained node.
 #[derive(Clone, Debug, Default)]
 pub struct Answers {
     evictions: BTreeMap<Name, Result<(), Denied>>,
     replacements: BTreeMap<Name, Replacement>,
-    /// What could not be asked.
     pub unasked: BTreeSet<Unasked>,
 }
 
@@ -63,22 +62,22 @@ fn name(pod: &Pod) -> Name {
 }
 
 impl Answers {
-    /// Keeps whether admission lets the pod be evicted.
+    /// Records whether admission allows the pod's eviction.
     pub fn evicts(&mut self, pod: &Pod, answer: Result<(), Denied>) {
         self.evictions.insert(name(pod), answer);
     }
 
-    /// Keeps what becomes of the replacement of the pod.
+    /// Records the result of creating the pod's replacement.
     pub fn replaces(&mut self, pod: &Pod, answer: Replacement) {
         self.replacements.insert(name(pod), answer);
     }
 
-    /// Whether admission lets the pod be evicted; `None` where that was not answered.
+    /// Returns whether admission allows the pod's eviction, or `None` if there is no result.
     pub fn eviction(&self, pod: &Pod) -> Option<Result<(), &Denied>> {
         self.evictions.get(&name(pod)).map(|answer| answer.as_ref().copied())
     }
 
-    /// What becomes of the replacement of the pod; `None` where that was not answered.
+    /// Returns the result of creating the pod's replacement, if there is one.
     pub fn replacement(&self, pod: &Pod) -> Option<&Replacement> {
         self.replacements.get(&name(pod))
     }

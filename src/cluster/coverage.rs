@@ -4,7 +4,7 @@ use std::fmt;
 
 use super::kinds::Kind;
 
-/// A part of a kind that is read in one list.
+/// The subset of a kind that one list request covers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Scope {
     /// All objects.
@@ -15,44 +15,41 @@ pub enum Scope {
     Node(String),
 }
 
-/// Why something was not read.
+/// The reason why a scope was not read.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Reason {
-    /// The files hold nothing of the kind and do not claim to be complete.
+    /// The files have no object of this kind, and are not declared complete.
     NotInFiles,
-    /// All that the files hold lies in one namespace or a few, and they do not claim to be
-    /// complete: so `kubectl get` and `kubectl cluster-info dump` leave it without `-A`.
+    /// The files cover only one or a few namespaces, and are not declared complete. `kubectl get`
+    /// and `kubectl cluster-info dump` produce this without `-A`.
     OneNamespace,
-    /// All pods that a list holds are bound to one node, though there are others: so a field
-    /// selector leaves them.
+    /// All listed pods are on one of several nodes, which indicates a field selector.
     OneNode,
-    /// The files hold nothing of the kind, and cannot be complete, though they may claim it: they
-    /// lack what every cluster has.
+    /// The files have no object of this kind, and lack something that every cluster has. This
+    /// overrides `--complete`.
     NotWhole,
-    /// Objects tell of others that the files lack: they were cut.
+    /// The files are truncated: they lack objects that other objects imply.
     Cut,
-    /// Some objects came without their status, which every cluster keeps: some tools leave it out
-    /// of files.
+    /// Some objects have no status. A cluster always sets one, but some export tools strip it.
     NoStatus,
-    /// Nothing was thought to depend on it.
+    /// The command did not request this scope.
     NotAsked,
-    /// The server refused the list.
+    /// The API server denied the list request.
     Forbidden,
-    /// The list failed; the message is the server's or the transport's, untrusted text.
+    /// The list request failed. The message comes from the server or the transport, and is
+    /// untrusted.
     Failed(String),
 }
 
-/// What nodes lack that came without what their kubelets report.
+/// The error for nodes that were captured without the status that their kubelets report.
 pub const NODE_STATUS: NotRead =
     NotRead { kind: Kind::Node, scope: Scope::Cluster, reason: Reason::NoStatus };
 
-/// Something that was not read.
+/// A scope of one kind that was not read, and the reason.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NotRead {
     pub kind: Kind,
-    /// Part of the kind.
     pub scope: Scope,
-    /// Why.
     pub reason: Reason,
 }
 

@@ -1,4 +1,4 @@
-//! Ids: places in a list, with a type for each list, so that a node cannot be taken for a pod.
+//! Typed list indexes, so that a node index cannot be used as a pod index.
 
 use std::ops::{Index, IndexMut};
 
@@ -24,20 +24,20 @@ macro_rules! ids {
 pub(crate) use ids;
 
 ids! {
-    /// The place of a node among those of a snapshot, which are sorted by name.
+    /// Index into a snapshot's nodes, which are sorted by name.
     NodeId
-    /// The place of a pod among those of a snapshot, which are sorted by namespace and name.
+    /// Index into a snapshot's pods, which are sorted by namespace and name.
     PodId
 }
 
 impl NodeId {
-    /// The ids of so many nodes.
+    /// Returns the ids `0..count`.
     pub fn all(count: usize) -> impl Iterator<Item = Self> + Clone {
         (0..count).map(Self)
     }
 }
 
-/// Of a list with an entry for each node.
+/// Indexes a slice that has one entry per node.
 impl<T> Index<NodeId> for [T] {
     type Output = T;
 

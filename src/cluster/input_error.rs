@@ -1,4 +1,4 @@
-//! What is wrong with an input: one error, with the place and the way out.
+//! The error for unreadable input files, with a position, an excerpt and a hint.
 
 use std::fmt;
 
@@ -6,23 +6,23 @@ use crate::text::width;
 
 use super::position::Place;
 
-/// Longest part of an untrusted text or line that is shown, in characters.
+/// Maximum number of characters shown from untrusted text.
 const SHOWN: usize = 120;
 
-/// Why an input could not be read.
+/// An error in an input file.
 ///
-/// The first line of its text says it all; a second and third show the line, where there is one.
+/// The first line of its `Display` output is a complete message. If there is an excerpt, two more
+/// lines show it with a caret.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub struct InputError {
-    /// File, or "standard input".
+    /// The file name, or "standard input".
     pub input: String,
-    /// Where, if at a certain place.
     pub place: Option<Place>,
-    /// Which document of the input, from 1; `None` where there is only one.
+    /// The 1-based document number. `None` if the input has a single document.
     pub document: Option<u32>,
-    /// What is wrong.
+    /// The error message.
     pub what: String,
-    /// The line at `place`, made safe to print, and where in it the place is, from 0.
+    /// The sanitized source line at `place`, and the 0-based display column of the error in it.
     pub excerpt: Option<Box<(String, u32)>>,
     hint: Option<String>,
 }
@@ -39,7 +39,7 @@ impl InputError {
         }
     }
 
-    /// What to do about it.
+    /// Returns advice on how to fix the error.
     pub fn hint(&self) -> Option<String> {
         self.hint.clone()
     }
@@ -59,8 +59,8 @@ impl InputError {
         self
     }
 
-    /// Shows the line of the place, where `text`, which starts at `start`, has it and nothing is
-    /// shown yet.
+    /// Attaches the source line of the error from `text`, which begins at `start` in the input.
+    /// Does nothing if the line is not in `text`, or if there already is an excerpt.
     pub(super) fn showing(mut self, text: &str, start: Place) -> Self {
         let Some(place) = self.place.filter(|_| self.excerpt.is_none()) else {
             return self;
@@ -83,7 +83,7 @@ impl InputError {
             .map(|character| if is_plain(character) { character } else { ' ' })
             .collect();
         if !shown.trim().is_empty() {
-            // Chinese, Japanese and Korean characters take two columns.
+            // Use the display width, because CJK characters take two columns.
             let before: String = shown.chars().take(column - skipped).collect();
             self.excerpt = Some(Box::new((shown, u32::try_from(width(&before)).unwrap_or(0))));
         }
@@ -117,13 +117,14 @@ impl fmt::Display for InputError {
     }
 }
 
-/// Whether a character neither moves the cursor nor reorders what is around it.
+/// Returns whether a character is safe to print: not a control character, a bidirectional control
+/// or a byte order mark.
 fn is_plain(character: char) -> bool {
     !character.is_control()
         && !matches!(character, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
 
-/// Untrusted text, short and safe to print on one line.
+/// Truncates and sanitizes untrusted text for printing on one line.
 pub(super) fn plain(text: &str) -> String {
     let mut shown: String = text
         .chars()

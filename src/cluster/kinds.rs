@@ -1,19 +1,18 @@
-//! The kinds of objects that are read: one table for files, lists, rights and messages.
+//! The table of supported kinds. File input, API paths, RBAC rules and messages all use it.
 
 use std::fmt;
 
-/// How a kind is named and reached.
+/// The API names and scope of a kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct KindInfo {
     /// Kind, such as `Pod`.
     pub kind: &'static str,
     /// API group; empty for the core group.
     pub group: &'static str,
-    /// API version that is asked for.
+    /// API version used in requests.
     pub version: &'static str,
-    /// Plural, as in a URL and in a right.
+    /// Plural resource name, as used in URLs and RBAC rules.
     pub plural: &'static str,
-    /// Whether objects live in namespaces.
     pub namespaced: bool,
 }
 
@@ -33,27 +32,22 @@ macro_rules! kind_table {
             StatefulSet => stateful_sets: StatefulSet, ("apps", "v1", "statefulsets", "StatefulSet", true);
             DaemonSet => daemon_sets: DaemonSet, ("apps", "v1", "daemonsets", "DaemonSet", true);
             Job => jobs: Job, ("batch", "v1", "jobs", "Job", true);
-            /// Autoscalers of workloads.
             HorizontalPodAutoscaler => autoscalers: HorizontalPodAutoscaler, ("autoscaling", "v2", "horizontalpodautoscalers", "HorizontalPodAutoscaler", true);
             PodDisruptionBudget => budgets: PodDisruptionBudget, ("policy", "v1", "poddisruptionbudgets", "PodDisruptionBudget", true);
             Service => services: Service, ("", "v1", "services", "Service", true);
             EndpointSlice => endpoint_slices: EndpointSlice, ("discovery.k8s.io", "v1", "endpointslices", "EndpointSlice", true);
             MutatingWebhookConfiguration => mutating_webhooks: WebhookConfiguration, ("admissionregistration.k8s.io", "v1", "mutatingwebhookconfigurations", "MutatingWebhookConfiguration", false);
             ValidatingWebhookConfiguration => validating_webhooks: WebhookConfiguration, ("admissionregistration.k8s.io", "v1", "validatingwebhookconfigurations", "ValidatingWebhookConfiguration", false);
-            /// Registrations of aggregated APIs.
             ApiService => api_services: ApiService, ("apiregistration.k8s.io", "v1", "apiservices", "APIService", false);
             CustomResourceDefinition => custom_resources: CustomResourceDefinition, ("apiextensions.k8s.io", "v1", "customresourcedefinitions", "CustomResourceDefinition", false);
             Lease => leases: Lease, ("coordination.k8s.io", "v1", "leases", "Lease", true);
-            /// Claims for storage.
             PersistentVolumeClaim => claims: PersistentVolumeClaim, ("", "v1", "persistentvolumeclaims", "PersistentVolumeClaim", true);
             PersistentVolume => volumes: PersistentVolume, ("", "v1", "persistentvolumes", "PersistentVolume", false);
             StorageClass => storage_classes: StorageClass, ("storage.k8s.io", "v1", "storageclasses", "StorageClass", false);
-            /// The CSI drivers of each node.
             CsiNode => csi_nodes: CsiNode, ("storage.k8s.io", "v1", "csinodes", "CSINode", false);
             CsiDriver => csi_drivers: CsiDriver, ("storage.k8s.io", "v1", "csidrivers", "CSIDriver", false);
-            /// Volumes attached to nodes.
             VolumeAttachment => volume_attachments: VolumeAttachment, ("storage.k8s.io", "v1", "volumeattachments", "VolumeAttachment", false);
-            /// Dynamic resource claims.
+            /// Claims of Dynamic Resource Allocation (DRA).
             ResourceClaim => resource_claims: ResourceClaim, ("resource.k8s.io", "v1", "resourceclaims", "ResourceClaim", true);
             DeviceClass => device_classes: DeviceClass, ("resource.k8s.io", "v1", "deviceclasses", "DeviceClass", false);
             ResourceQuota => quotas: ResourceQuota, ("", "v1", "resourcequotas", "ResourceQuota", true);
@@ -62,16 +56,14 @@ macro_rules! kind_table {
             PriorityClass => priority_classes: PriorityClass, ("scheduling.k8s.io", "v1", "priorityclasses", "PriorityClass", false);
             RuntimeClass => runtime_classes: RuntimeClass, ("node.k8s.io", "v1", "runtimeclasses", "RuntimeClass", false);
             ValidatingAdmissionPolicy => admission_policies: ValidatingAdmissionPolicy, ("admissionregistration.k8s.io", "v1", "validatingadmissionpolicies", "ValidatingAdmissionPolicy", false);
-            /// Bindings of validating admission policies.
             ValidatingAdmissionPolicyBinding => admission_policy_bindings: ValidatingAdmissionPolicyBinding, ("admissionregistration.k8s.io", "v1", "validatingadmissionpolicybindings", "ValidatingAdmissionPolicyBinding", false);
             MutatingAdmissionPolicy => mutating_policies: ValidatingAdmissionPolicy, ("admissionregistration.k8s.io", "v1", "mutatingadmissionpolicies", "MutatingAdmissionPolicy", false);
-            /// Bindings of mutating admission policies.
             MutatingAdmissionPolicyBinding => mutating_policy_bindings: ValidatingAdmissionPolicyBinding, ("admissionregistration.k8s.io", "v1", "mutatingadmissionpolicybindings", "MutatingAdmissionPolicyBinding", false);
-            /// Members of etcd, as k0s keeps them.
+            /// k0s's record of an etcd member.
             EtcdMember => etcd_members: EtcdMember, ("etcd.k0sproject.io", "v1beta1", "etcdmembers", "EtcdMember", false);
-            /// What Karpenter knows of its nodes.
+            /// Karpenter's record of a node.
             NodeClaim => node_claims: NodeClaim, ("karpenter.sh", "v1", "nodeclaims", "NodeClaim", false);
-            /// Machines of Cluster API.
+            /// Cluster API's record of a node.
             Machine => machines: Machine, ("cluster.x-k8s.io", "v1beta2", "machines", "Machine", true);
         }
     };
@@ -81,15 +73,14 @@ pub(super) use kind_table;
 
 macro_rules! declare_kind {
     ($($(#[$meta:meta])* $variant:ident => $field:ident: $object:ident, ($group:literal, $version:literal, $plural:literal, $kind:literal, $namespaced:literal);)*) => {
-        /// A kind of object that is read.
+        /// A kind of object that the plugin reads.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Kind { $($(#[$meta])* $variant,)* }
 
         impl Kind {
-            /// Every kind.
             pub const ALL: &[Kind] = &[$(Kind::$variant,)*];
 
-            /// How it is named and reached.
+            /// Returns the kind's API names and scope.
             pub const fn info(self) -> KindInfo {
                 match self { $(Kind::$variant => KindInfo { kind: $kind, group: $group, version: $version, plural: $plural, namespaced: $namespaced },)* }
             }
@@ -106,10 +97,10 @@ impl fmt::Display for Kind {
 }
 
 impl Kind {
-    /// The kind of an object, by its `apiVersion` and `kind`; any served version of a known group
-    /// counts.
+    /// Returns the kind for an object's `apiVersion` and `kind` fields. Only the group must match,
+    /// not the version.
     pub fn of(api_version: &str, kind: &str) -> Option<Self> {
-        // Up to 1.15 servers also gave these as `extensions/v1beta1`.
+        // Kubernetes 1.15 and earlier also served these kinds as `extensions/v1beta1`.
         let group = match (api_version.split_once('/').map_or("", |(group, _)| group), kind) {
             ("extensions", "Deployment" | "ReplicaSet" | "DaemonSet") => "apps",
             (group, _) => group,
@@ -120,9 +111,10 @@ impl Kind {
             .find(|candidate| candidate.info().kind == kind && candidate.info().group == group)
     }
 
-    /// Whether servers that we know may lack it. A capture leaves such kinds out, as kubectl
-    /// refuses the whole command where one is unknown; so files that hold none, complete or not, do
-    /// not say that there is none.
+    /// Returns whether a supported API server may not serve this kind.
+    ///
+    /// Suggested capture commands omit such kinds, because `kubectl get` fails entirely on one
+    /// unknown resource. Their absence from files therefore proves nothing, even with `--complete`.
     pub fn optional(self) -> bool {
         self.info().group == "resource.k8s.io"
             || matches!(
@@ -135,13 +127,14 @@ impl Kind {
             )
     }
 
-    /// Whether what asks for such objects shows that the server has the kind: pods that name
-    /// claims, nodes that k0s runs.
+    /// Returns whether other objects reveal that the server has this optional kind: pods that
+    /// reference resource claims, or nodes run by k0s.
     pub fn shows_itself(self) -> bool {
         matches!(self, Self::ResourceClaim | Self::EtcdMember)
     }
 
-    /// The resource as kubectl names it, with the group where the plural alone could mean another.
+    /// Returns the resource name for kubectl, qualified with its group where the plural alone could
+    /// be ambiguous.
     pub fn resource(self) -> String {
         let info = self.info();
         match info.group {
@@ -150,7 +143,7 @@ impl Kind {
         }
     }
 
-    /// Group and version, as an object says them.
+    /// Returns the value of the `apiVersion` field.
     pub fn api_version(self) -> String {
         let info = self.info();
         match info.group {
@@ -159,7 +152,7 @@ impl Kind {
         }
     }
 
-    /// The path of its list: of one namespace, or of the cluster.
+    /// Returns the URL path that lists the kind in a namespace, or cluster-wide for `None`.
     pub fn path(self, namespace: Option<&str>) -> String {
         let info = self.info();
         let root = if info.group.is_empty() {

@@ -1,12 +1,12 @@
-//! What kubeadm keeps of a cluster's configuration, in the ConfigMap `kube-system/kubeadm-config`
-//! (`cmd/kubeadm/app/phases/uploadconfig/uploadconfig.go`). Of it only one field is read.
+//! Parses `controlPlaneEndpoint` from kubeadm's ConfigMap `kube-system/kubeadm-config`
+//! (`cmd/kubeadm/app/phases/uploadconfig/uploadconfig.go`).
 
 use serde::Deserialize;
 
 /// Name of the ConfigMap.
 pub const NAME: &str = "kubeadm-config";
 
-/// A ConfigMap, as far as it matters.
+/// The ConfigMap fields needed to find kubeadm's `ClusterConfiguration`.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct ConfigMap {
@@ -35,8 +35,8 @@ struct Cluster {
 }
 
 impl ConfigMap {
-    /// The address by which kubelets reach the API servers; empty where none is set, `None` where
-    /// this is another ConfigMap.
+    /// Returns the address at which kubelets reach the API servers, or an empty string if it is
+    /// unset. Returns `None` if this is not kubeadm's ConfigMap, or if it cannot be parsed.
     pub fn endpoint(&self) -> Option<String> {
         if (self.metadata.name.as_str(), self.metadata.namespace.as_str()) != (NAME, "kube-system")
         {

@@ -20,16 +20,14 @@ use super::objects::{
 use super::pod_overlay::Later;
 use super::shared::Shared;
 
-/// An object that a listing holds.
+/// A Kubernetes object that can be stored in a [`Listing`].
 pub trait Object: Clone {
-    /// Its metadata.
     fn meta(&self) -> &Meta;
-    /// Its metadata, to complete it.
     fn meta_mut(&mut self) -> &mut Meta;
 }
 
-/// An object that stays as it was read, or changes so seldom that all of its kind may be copied for
-/// that. Pods do not: see [`Pods`](super::pods::Pods).
+/// An object that simulations rarely change, so a change may copy the whole listing. This is every
+/// kind except pods, which use an overlay: see [`Pods`](super::pods::Pods).
 pub trait Steady: Object {}
 
 macro_rules! objects {
@@ -89,27 +87,27 @@ impl Object for Pod {
     }
 }
 
-/// What was read of one kind.
+/// The objects of one kind, sorted by namespace and name, and the scopes that were read.
 ///
-/// Objects that were not read are never an empty list: a caller says which part it needs, and gets
-/// either the objects or what was not read.
+/// An unread scope never looks like an empty list. Accessors such as `all` and `in_namespace`
+/// return [`NotRead`] for it. The `seen*` accessors skip that check.
 #[derive(Clone, Debug)]
 pub struct Listing<T> {
     kind: Kind,
-    /// Clones of a snapshot have in common what none of them changes.
+    /// Copy-on-write, so cloning a snapshot is cheap.
     pub(super) read: Arc<Read<T>>,
-    /// Of pods: those that have taken the place of others since.
+    /// Pods that a simulation has replaced. Empty for other kinds.
     pub(super) later: Later,
 }
 
-/// What was read of one kind, and where it is.
+/// The part of a listing that its clones share: objects, coverage and lookup indexes.
 #[derive(Clone, Debug)]
 pub(super) struct Read<T> {
     pub(super) items: Vec<T>,
     coverage: BTreeMap<Scope, Result<(), NotRead>>,
-    /// Of pods: the indexes of those that are bound, by node; made when it is first asked for.
+    /// Indexes of bound pods by node name. Built on first use, and only for pods.
     pub(super) by_node: OnceLock<HashMap<Shared<String>, Vec<u32>>>,
-    /// The indexes by a hash of namespace and name; made when it is first asked for.
+    /// Indexes by the hash of namespace and name. Built on first use.
     by_key: OnceLock<HashMap<u64, u32>>,
 }
 
@@ -120,7 +118,7 @@ impl<T> Read<T> {
 }
 
 impl<T: Object> Listing<T> {
-    /// An empty listing, of which no part was read.
+    /// Creates an empty listing in which no scope is covered.
     pub fn new(kind: Kind) -> Self {
         Self {
             kind,
@@ -129,7 +127,7 @@ impl<T: Object> Listing<T> {
         }
     }
 
-    /// The objects, to change them.
+    /// Returns the objects for modification, and invalidates the lookup indexes.
     fn items(&mut self) -> &mut Vec<T> {
         let read = Arc::make_mut(&mut self.read);
         read.by_node.take();
@@ -137,27 +135,26 @@ impl<T: Object> Listing<T> {
         &mut read.items
     }
 
-    /// Puts other objects in the place of all.
+    /// Replaces all objects and keeps the coverage.
     pub(super) fn put(&mut self, items: Vec<T>) {
         self.read = Arc::new(Read::new(items, self.read.coverage.clone()));
         self.later = Later::default();
         self.settle();
     }
 
-    /// Adds an object.
+    /// Appends an object. Call [`Self::settle`] before the next lookup.
     pub fn insert(&mut self, object: T) {
         self.items().push(object);
     }
 
-    /// Adds what another reading gave. What was read of a part before gives way to a newer list of
-    /// everything.
+    /// Merges the result of another read. A cluster-wide list replaces all earlier objects.
     pub fn absorb(&mut self, other: Self) {
         let mut other = Arc::unwrap_or_clone(other.read);
         let items = self.items();
         if matches!(other.coverage.get(&Scope::Cluster), Some(Ok(()))) {
             items.clear();
         }
-        // The larger part stays where it is in memory.
+        // Reuse the larger allocation, to limit peak memory.
         if items.len() < other.items.len() {
             other.items.splice(0..0, std::mem::take(items));
             *items = other.items;
@@ -169,7 +166,7 @@ impl<T: Object> Listing<T> {
         }
     }
 
-    /// Records what came of reading a part. A part read twice keeps the better outcome.
+    /// Records the result of reading a scope. A success is never overwritten.
     pub fn cover(&mut self, scope: Scope, outcome: Result<(), NotRead>) {
         let coverage = &mut Arc::make_mut(&mut self.read).coverage;
         match coverage.get(&scope) {
@@ -180,7 +177,8 @@ impl<T: Object> Listing<T> {
         }
     }
 
-    /// Puts namespaced objects that name no namespace into `default`, as the API server would.
+    /// Sets the namespace of namespaced objects that have none to `default`, as the API server
+    /// would.
     pub fn default_namespace(&mut self) {
         if self.kind.info().namespaced {
             for meta in self
@@ -194,15 +192,15 @@ impl<T: Object> Listing<T> {
         }
     }
 
-    /// Sorts by namespace and name; of objects given twice the last stays. A namespace on an object
-    /// that lives in none is dropped: it would not be found by its name.
+    /// Sorts by namespace and name, and keeps the last of any duplicates. Also clears the namespace
+    /// of cluster-scoped objects, which would otherwise break lookups by name.
     pub fn settle(&mut self) {
         let namespaced = self.kind.info().namespaced;
         let items = self.items();
         if !namespaced {
             items.iter_mut().for_each(|item| item.meta_mut().namespace.clear());
         }
-        // As lists of a server are.
+        // Lists from an API server are usually sorted already.
         if items.is_sorted_by(|a, b| key(a) < key(b)) {
             return;
         }
@@ -213,25 +211,25 @@ impl<T: Object> Listing<T> {
         items.dedup_by(|a, b| key(a) == key(b));
     }
 
-    /// What came of reading each part.
+    /// Returns the result of each attempted read, by scope.
     pub fn coverage(&self) -> std::collections::btree_map::Iter<'_, Scope, Result<(), NotRead>> {
         self.read.coverage.iter()
     }
 
-    /// Whether any part was read or tried.
+    /// Returns whether any read was attempted, successful or not.
     pub fn tried(&self) -> bool {
         !self.read.coverage.is_empty()
     }
 
-    /// Whether a part was read.
+    /// Checks that `scope` was read, on its own or as part of a cluster-wide list.
     ///
     /// # Errors
-    /// What was not read.
+    /// Returns the reason if it was not.
     pub fn covered(&self, scope: &Scope) -> Result<(), NotRead> {
         match (self.read.coverage.get(&Scope::Cluster), self.read.coverage.get(scope)) {
             (Some(Ok(())), _) | (_, Some(Ok(()))) => Ok(()),
             (_, Some(Err(missing))) => Err(missing.clone()),
-            // The pods of a node need the same right as all pods.
+            // Listing the pods of one node needs the same permission as listing all pods.
             (Some(Err(missing)), None)
                 if missing.reason == Reason::Forbidden && matches!(scope, Scope::Node(_)) =>
             {
@@ -244,7 +242,7 @@ impl<T: Object> Listing<T> {
         }
     }
 
-    /// The indexes of a namespace's objects in [`Listing::seen`].
+    /// Returns the index range of a namespace's objects in [`Listing::seen`].
     pub fn range(&self, namespace: &str) -> Range<usize> {
         let start =
             self.read.items.partition_point(|item| item.meta().namespace.as_str() < namespace);
@@ -255,12 +253,12 @@ impl<T: Object> Listing<T> {
 }
 
 impl<T: Steady> Listing<T> {
-    /// Puts objects in; one that has the name of another takes its place.
+    /// Inserts objects, replacing any with the same namespace and name.
     pub fn exchange(&mut self, new: Vec<T>) {
         let mut added = Vec::new();
         for object in new {
             match self.read.items.binary_search_by(|item| key(item).cmp(&key(&object))) {
-                // The order and the indexes stay as they are.
+                // The key is unchanged, so the order and the lookup indexes stay valid.
                 Ok(place) => Arc::make_mut(&mut self.read).items[place] = object,
                 Err(_) => added.push(object),
             }
@@ -271,28 +269,27 @@ impl<T: Steady> Listing<T> {
         }
     }
 
-    /// Puts an object in the place of the one of its name, if there is one.
+    /// Inserts an object, replacing any with the same namespace and name.
     pub fn store(&mut self, object: T) {
         self.exchange(vec![object]);
     }
 
-    /// Takes an object out.
     pub fn remove(&mut self, namespace: &str, name: &str) {
         self.items().retain(|item| key(item) != (namespace, name));
     }
 
-    /// What happens to have been read, as evidence; never a basis for saying that something is not
-    /// there.
+    /// Returns all objects that were read, without checking coverage. Never use the result to
+    /// conclude that an object does not exist.
     pub fn seen(&self) -> &[T] {
         &self.read.items
     }
 
-    /// An object by namespace and name among what was read.
+    /// Looks up an object without checking coverage.
     pub fn find(&self, namespace: &str, name: &str) -> Option<&T> {
         self.position(namespace, name).map(|index| &self.read.items[index])
     }
 
-    /// The index of an object in [`Listing::seen`].
+    /// Returns the index of an object in [`Listing::seen`].
     pub fn position(&self, namespace: &str, name: &str) -> Option<usize> {
         let items = &self.read.items;
         let by_key = self.read.by_key.get_or_init(|| {
@@ -301,41 +298,42 @@ impl<T: Steady> Listing<T> {
         });
         let index = *by_key.get(&hashed((namespace, name)))? as usize;
         let is_it = |item: &T| self.address(item) == (namespace, name);
-        // Two may have one hash.
+        // Fall back to a linear search on a hash collision.
         Some(index).filter(|index| is_it(&items[*index])).or_else(|| items.iter().position(is_it))
     }
 
-    /// By which an object is found: a file may give a namespace to what lives in none.
+    /// Returns an object's lookup key. Ignores a namespace that a file set on a cluster-scoped
+    /// object.
     fn address<'i>(&self, item: &'i T) -> (&'i str, &'i str) {
         let (namespace, name) = key(item);
         (if self.kind.info().namespaced { namespace } else { "" }, name)
     }
 
-    /// All objects of the kind.
+    /// Returns all objects of the kind.
     ///
     /// # Errors
-    /// What was not read, unless the whole kind was.
+    /// Fails unless the kind was read cluster-wide.
     pub fn all(&self) -> Result<&[T], NotRead> {
         self.covered(&Scope::Cluster).map(|()| self.read.items.as_slice())
     }
 
-    /// The objects of a namespace.
+    /// Returns the objects in a namespace.
     ///
     /// # Errors
-    /// What was not read, unless the namespace or the whole kind was.
+    /// Fails unless the namespace or the whole cluster was read.
     pub fn in_namespace(&self, namespace: &str) -> Result<&[T], NotRead> {
         self.covered(&Scope::Namespace(namespace.to_owned())).map(|()| self.seen_in(namespace))
     }
 
-    /// The objects of a namespace among what was read.
+    /// Returns the objects in a namespace, without checking coverage.
     pub fn seen_in(&self, namespace: &str) -> &[T] {
         &self.read.items[self.range(namespace)]
     }
 
-    /// An object by name: `Ok(None)` only where its absence is known.
+    /// Looks up an object. `Ok(None)` means that it is known not to exist.
     ///
     /// # Errors
-    /// What was not read, where the object is not among what was.
+    /// Fails if the object is missing and its scope was not read.
     pub fn get(&self, namespace: &str, name: &str) -> Result<Option<&T>, NotRead> {
         match self.find(namespace, name) {
             Some(object) => Ok(Some(object)),
@@ -346,9 +344,11 @@ impl<T: Steady> Listing<T> {
 }
 
 impl Listing<Pod> {
-    /// Takes pods for Ready that have a node and no status, as backups leave it out; whether there
-    /// were any. The API server gives each pod a phase (`pkg/registry/core/pod/strategy.go`,
-    /// PrepareForCreate).
+    /// Marks bound pods that have no status as Running and Ready, and returns whether there were
+    /// any.
+    ///
+    /// Backup tools strip the status. An empty phase reveals this, because the API server sets a
+    /// phase on every pod (`pkg/registry/core/pod/strategy.go`, PrepareForCreate).
     pub fn presume_ready(&mut self) -> bool {
         let without = |pod: &&mut Pod| pod.node().is_some() && pod.status.phase.is_empty();
         let mut any = false;
@@ -364,19 +364,21 @@ impl Listing<Pod> {
 }
 
 impl Listing<PodDisruptionBudget> {
-    /// Says all of them in `policy/v1`.
+    /// Converts all PDBs to `policy/v1` semantics.
     pub fn upgrade(&mut self) {
         self.items().iter_mut().for_each(PodDisruptionBudget::upgrade);
     }
 }
 
-/// For each place in turn, the place to swap it with, so that a list is sorted by its keys. Of equal
-/// keys the last comes first. It is not generic, so that one sort is compiled for all kinds.
+/// Returns the swaps that sort a list by key: swap element `i` with element `result[i]`, for
+/// ascending `i`. Among equal keys the last comes first, so that `dedup` keeps it.
+///
+/// The function is not generic, so the sort is compiled once for all kinds.
 fn sorting_swaps<'k>(key: &dyn Fn(usize) -> (&'k str, &'k str), count: usize) -> Vec<usize> {
     let mut order: Vec<usize> = (0..count).rev().collect();
     order.sort_by_key(|place| key(*place));
     for place in 0..count {
-        // An earlier swap has moved it on.
+        // An earlier swap moved this element, so follow it to its current index.
         while order[place] < place {
             order[place] = order[order[place]];
         }
@@ -388,7 +390,7 @@ fn hashed(key: (&str, &str)) -> u64 {
     foldhash::quality::FixedState::default().hash_one(key)
 }
 
-/// By which objects are in order: namespace and name.
+/// Returns the sort key of an object: its namespace and name.
 pub fn key<T: Object>(object: &T) -> (&str, &str) {
     (&object.meta().namespace, &object.meta().name)
 }

@@ -9,7 +9,7 @@ use super::{objects, shared};
 
 macro_rules! declare_listings {
     ($($(#[$meta:meta])* $variant:ident => $field:ident: $object:ident, ($group:literal, $version:literal, $plural:literal, $kind:literal, $namespaced:literal);)*) => {
-        /// What was read of each kind.
+        /// The listings of all kinds.
         #[derive(Clone, Debug)]
         pub struct Listings { $($(#[$meta])* pub $field: Listing<objects::$object>,)* }
 
@@ -20,20 +20,20 @@ macro_rules! declare_listings {
         }
 
         impl Listings {
-            /// Adds an object of the kind.
+            /// Deserializes an object of `kind` and appends it.
             ///
             /// # Errors
-            /// A field of a wrong type, as told by the deserializer.
+            /// Fails if a field has the wrong type.
             pub fn insert<'de, D: serde::Deserializer<'de>>(&mut self, kind: Kind, object: D) -> Result<(), D::Error> {
                 match kind { $(Kind::$variant => self.$field.insert(serde::Deserialize::deserialize(object)?),)* }
                 Ok(())
             }
 
-            /// Adds the object of the kind with which JSON text begins, and gives its length in
-            /// bytes; `None` where the text ends before the object does.
+            /// Deserializes the first JSON object in `text`, appends it, and returns its length in
+            /// bytes. Returns `None` if the object is incomplete.
             ///
             /// # Errors
-            /// Text that is not JSON, or a field of a wrong type.
+            /// Fails on invalid JSON, or if a field has the wrong type.
             pub fn insert_first(&mut self, kind: Kind, text: &str) -> serde_json::Result<Option<usize>> {
                 match kind { $(Kind::$variant => Ok(shared::from_text(|| first(text))?.map(|(object, length)| {
                     self.$field.insert(object);
@@ -41,36 +41,37 @@ macro_rules! declare_listings {
                 })),)* }
             }
 
-            /// Adds what another reading gave; where both have an object, settling keeps the
-            /// other's.
+            /// Merges the result of another read. For duplicates, [`Self::settle`] keeps the object
+            /// from `other`.
             pub fn absorb(&mut self, other: Self) {
                 $(self.$field.absorb(other.$field);)*
             }
 
-            /// Records what came of reading a part of the kind.
+            /// Records the result of reading a scope.
             pub fn cover(&mut self, kind: Kind, scope: Scope, outcome: Result<(), NotRead>) {
                 match kind { $(Kind::$variant => self.$field.cover(scope, outcome),)* }
             }
 
-            /// Whether anything of the kind was read or tried.
+            /// Returns whether any read of `kind` was attempted.
             pub fn tried(&self, kind: Kind) -> bool {
                 match kind { $(Kind::$variant => self.$field.tried(),)* }
             }
 
-            /// Whether a part of the kind was read whole.
+            /// Returns whether `scope` was read successfully.
             pub fn covered(&self, kind: Kind, scope: &Scope) -> bool {
                 match kind { $(Kind::$variant => self.$field.covered(scope).is_ok(),)* }
             }
 
-            /// What came of reading the kind's parts.
+            /// Returns the result of each attempted read of `kind`, by scope.
             pub fn coverage(&self, kind: Kind) -> impl Iterator<Item = (&Scope, &Result<(), NotRead>)> {
                 match kind { $(Kind::$variant => self.$field.coverage(),)* }
             }
 
-            /// Gives every object of the kind as JSON on one line, with the fields that are read.
+            /// Serializes each object of `kind` as one line of JSON, and passes it to `take`. Only
+            /// the fields that rules read are included.
             ///
             /// # Errors
-            /// What `take` fails with.
+            /// Returns the first error from `take`.
             pub fn lines(&self, kind: Kind, mut take: impl FnMut(String) -> std::io::Result<()>) -> std::io::Result<()> {
                 let api_version = kind.api_version();
                 match kind { $(Kind::$variant => for object in self.$field.seen() {
@@ -79,47 +80,45 @@ macro_rules! declare_listings {
                 Ok(())
             }
 
-            /// The metadata of every object of the kind.
+            /// Returns the metadata of every object of `kind`.
             pub fn metas(&self, kind: Kind) -> Box<dyn Iterator<Item = &objects::Meta> + '_> {
                 self.metas_from(kind, 0)
             }
 
-            /// The same without the first ones.
+            /// Like [`Self::metas`], but starts at index `first`.
             pub fn metas_from(&self, kind: Kind, first: usize) -> Box<dyn Iterator<Item = &objects::Meta> + '_> {
                 match kind { $(Kind::$variant => Box::new(self.$field.seen().iter().skip(first).map(Object::meta)),)* }
             }
 
-            /// An object of the kind as JSON, with the fields that are read.
+            /// Returns an object as JSON, with only the fields that rules read.
             pub fn json(&self, kind: Kind, namespace: &str, name: &str) -> Option<serde_json::Value> {
                 match kind { $(Kind::$variant => objects::from_json(self.$field.find(namespace, name)?).ok(),)* }
             }
 
-            /// Puts an object of the kind in the place of the one of its name, if there is one.
+            /// Inserts an object, replacing any with the same namespace and name.
             ///
             /// # Errors
-            /// A field of a wrong type.
+            /// Fails if a field has the wrong type.
             pub fn store(&mut self, kind: Kind, object: serde_json::Value) -> serde_json::Result<()> {
                 match kind { $(Kind::$variant => self.$field.store(objects::from_json(&object)?),)* }
                 self.budgets.upgrade();
                 Ok(())
             }
 
-            /// Takes an object of the kind out.
             pub fn remove(&mut self, kind: Kind, namespace: &str, name: &str) {
                 match kind { $(Kind::$variant => self.$field.remove(namespace, name),)* }
             }
 
-            /// How many objects of the kind there are.
             pub fn count(&self, kind: Kind) -> usize {
                 match kind { $(Kind::$variant => self.$field.seen().len(),)* }
             }
 
-            /// Puts namespaced objects that name no namespace into `default`.
+            /// Sets the namespace of namespaced objects that have none to `default`.
             pub fn default_namespace(&mut self) {
                 $(self.$field.default_namespace();)*
             }
 
-            /// The namespaces in which something that was read lies.
+            /// Returns the namespaces that contain at least one object.
             pub fn namespaces(&self) -> std::collections::BTreeSet<&str> {
                 let mut found = std::collections::BTreeSet::new();
                 $(if $namespaced {
@@ -128,7 +127,8 @@ macro_rules! declare_listings {
                 found
             }
 
-            /// Sorts every listing by namespace and name; of objects given twice the last stays.
+            /// Sorts every listing, keeps the last of any duplicates, and converts PDBs to
+            /// `policy/v1`.
             pub fn settle(&mut self) {
                 $(self.$field.settle();)*
                 self.budgets.upgrade();
@@ -139,7 +139,7 @@ macro_rules! declare_listings {
 
 kind_table!(declare_listings);
 
-/// An object that says what it is.
+/// An object serialized with its `apiVersion` and `kind`.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Typed<'a, T: Serialize> {
@@ -149,8 +149,10 @@ struct Typed<'a, T: Serialize> {
     object: &'a T,
 }
 
-/// The value with which JSON text begins, and its length in bytes; `None` where the text ends
-/// before it does. Text must not end within a number, of which nobody can tell whether it goes on.
+/// Parses the first JSON value in `text`, and returns it with its length in bytes. Returns `None`
+/// if the value is incomplete.
+///
+/// `text` must not end inside a number, because a truncated number looks complete.
 pub(super) fn first<T: serde::de::DeserializeOwned>(
     text: &str,
 ) -> serde_json::Result<Option<(T, usize)>> {

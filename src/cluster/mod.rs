@@ -1,5 +1,14 @@
-//! Getting the cluster's objects: from a live API server or from files, into one immutable
-//! [`snapshot::Snapshot`].
+//! Reads Kubernetes objects from an API server or from files into a [`snapshot::Snapshot`].
+//!
+//! - [`connect`] resolves kubectl's flags and the kubeconfig into a client. [`live`] lists objects
+//!   with it, and decodes pods with [`protobuf`]. [`files`] reads the same objects from `-f`.
+//! - [`kinds`] is the table of supported kinds, and [`objects`] has their types, reduced to the
+//!   fields that rules read. [`shared`] and [`text_map`] keep them small in large clusters.
+//! - A snapshot has one [`listing::Listing`] per kind. A listing records which scopes were read, so
+//!   "forbidden" or "not in the files" is never mistaken for "no objects". Rules get a
+//!   [`snapshot::NotRead`] error instead, which can make the verdict `unknown`.
+//! - [`pods`] lets a simulation replace pods without copying the whole list.
+//! - [`progress`] and [`signals`] show a status line during slow reads, and clear it on Ctrl-C.
 
 pub mod answers;
 pub mod connect;

@@ -8,20 +8,20 @@ use rpds::HashTrieMapSync;
 use super::objects::Pod;
 use super::shared::Shared;
 
-/// Pods that have taken the place of others.
+/// A sparse map from pod index to replacement pod.
 ///
-/// What clones have in common is only ever added to: to clone it or to change it counts no
-/// references to thousands of parts.
+/// Clones share append-only arenas of pods and blocks, and own only a short table of block numbers.
+/// Cloning or updating an overlay therefore does not touch thousands of reference counts.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Later {
-    /// Those of all clones.
+    /// Arena of the replacement pods of all clones.
     pods: Arc<boxcar::Vec<Pod>>,
-    /// By the index of the pod that was read there, which of the pods is there now: 0 for none,
-    /// else its number and one.
+    /// Arena of blocks. A block maps `BLOCK` consecutive pod indexes to 1-based positions in
+    /// `pods`. Zero means that the pod was not replaced.
     places: Arc<boxcar::Vec<Block>>,
-    /// Which of the blocks of places are those of this cluster, numbered likewise.
+    /// This clone's blocks, as 1-based positions in `places`. Zero means no block.
     blocks: Vec<u32>,
-    /// By node, the indexes of its pods, where other pods are on it than were read.
+    /// Pod indexes of each node whose pods differ from the original list.
     pub(super) by_node: HashTrieMapSync<Shared<String>, Arc<Vec<u32>>, foldhash::fast::RandomState>,
 }
 

@@ -1,8 +1,8 @@
-//! The pods of a cluster, of which some may have taken the place of others since it was read.
+//! Access to the pod listing, including pods that a simulation has replaced.
 //!
-//! A plan goes through thousands of clusters that differ by the few pods that a drain has moved.
-//! Each has the pods that were read in common with the first, and holds those that are others by
-//! the places of these.
+//! A drain plan evaluates thousands of cluster states that differ in only a few pods. All of them
+//! share the original list. Each stores its replacements in an overlay, at the indexes of the pods
+//! that they replace, so pod ids and the sort order stay valid.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Index, Range};
@@ -16,7 +16,7 @@ use super::listing::{Listing, key};
 use super::objects::Pod;
 use super::shared::Shared;
 
-/// Pods in the order of their namespaces and names.
+/// A range of pods, sorted by namespace and name. It is both a slice-like view and an iterator.
 #[derive(Clone, Debug)]
 pub struct Pods<'a> {
     all: &'a Listing<Pod>,
@@ -24,22 +24,19 @@ pub struct Pods<'a> {
 }
 
 impl<'a> Pods<'a> {
-    /// Each of them.
     pub fn iter(&self) -> Self {
         self.clone()
     }
 
-    /// Their ids.
     pub fn ids(&self) -> impl Iterator<Item = PodId> + use<> {
         self.indexes.clone().map(PodId::from)
     }
 
-    /// Whether there is none.
     pub fn is_empty(&self) -> bool {
         self.indexes.is_empty()
     }
 
-    /// One of them, by its index among them.
+    /// Returns the pod at `index`, relative to the start of this range.
     pub fn at(&self, index: usize) -> &'a Pod {
         self.all.nth(self.indexes.start + index)
     }
@@ -72,13 +69,13 @@ impl Index<usize> for Pods<'_> {
 }
 
 impl Listing<Pod> {
-    /// What happens to have been read, as evidence; never a basis for saying that something is not
-    /// there.
+    /// Returns all pods that were read, without checking coverage. Never use the result to conclude
+    /// that a pod does not exist.
     pub fn seen(&self) -> Pods<'_> {
         self.those(0..self.read.items.len())
     }
 
-    /// The pods of a namespace among what was read.
+    /// Returns the pods in a namespace, without checking coverage.
     pub fn seen_in(&self, namespace: &str) -> Pods<'_> {
         self.those(self.range(namespace))
     }
@@ -87,7 +84,6 @@ impl Listing<Pod> {
         Pods { all: self, indexes }
     }
 
-    /// A pod by its id.
     pub fn at(&self, pod: PodId) -> &Pod {
         self.nth(pod.into())
     }
@@ -96,42 +92,42 @@ impl Listing<Pod> {
         self.later.at(index).unwrap_or_else(|| &self.read.items[index])
     }
 
-    /// All pods.
+    /// Returns all pods.
     ///
     /// # Errors
-    /// What was not read, unless all pods were.
+    /// Fails unless pods were read cluster-wide.
     pub fn all(&self) -> Result<Pods<'_>, NotRead> {
         self.covered(&Scope::Cluster).map(|()| self.seen())
     }
 
-    /// The pods of a namespace.
+    /// Returns the pods in a namespace.
     ///
     /// # Errors
-    /// What was not read, unless the namespace or all pods were.
+    /// Fails unless the namespace or the whole cluster was read.
     pub fn in_namespace(&self, namespace: &str) -> Result<Pods<'_>, NotRead> {
         self.covered(&Scope::Namespace(namespace.to_owned())).map(|()| self.seen_in(namespace))
     }
 
-    /// A pod by namespace and name among what was read.
+    /// Looks up a pod without checking coverage.
     pub fn find(&self, namespace: &str, name: &str) -> Option<&Pod> {
         self.place(namespace, name).map(|pod| self.at(pod))
     }
 
-    /// The id of a pod.
+    /// Returns the id of the pod with this namespace and name.
     pub fn place(&self, namespace: &str, name: &str) -> Option<PodId> {
         let items = &self.read.items;
         let place = match items.binary_search_by(|pod| key(pod).cmp(&(namespace, name))) {
             Ok(index) => index,
-            // One that took the place of another has a name that comes right after.
+            // A replacement's name sorts directly after the name of the pod that it replaced.
             Err(after) => after.checked_sub(1)?,
         };
         (key(self.nth(place)) == (namespace, name)).then_some(place.into())
     }
 
-    /// The pods bound to a node.
+    /// Returns the pods bound to a node.
     ///
     /// # Errors
-    /// What was not read, unless the node's pods or all pods were.
+    /// Fails unless the node's pods or all pods were read.
     pub fn on_node<'a>(
         &'a self,
         node: &str,
@@ -139,12 +135,12 @@ impl Listing<Pod> {
         self.covered(&Scope::Node(node.to_owned())).map(|()| self.seen_on(node))
     }
 
-    /// The pods bound to a node among what was read.
+    /// Returns the pods bound to a node, without checking coverage.
     pub fn seen_on<'a>(&'a self, node: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
         self.places_on(node).map(|pod| self.at(pod))
     }
 
-    /// Their ids.
+    /// Returns the ids of the pods bound to a node, without checking coverage.
     pub fn places_on<'a>(&'a self, node: &str) -> impl Iterator<Item = PodId> + use<'a> {
         self.indexes_on(node).iter().map(|index| PodId::from(*index as usize))
     }
@@ -154,7 +150,8 @@ impl Listing<Pod> {
             return pods;
         }
         let by_node = self.read.by_node.get_or_init(|| {
-            // Counted first: lists that grow side by side leave as much room unused as they take.
+            // Count first and allocate exactly. Growing the vectors would waste up to half of their
+            // capacity.
             let mut counts: HashMap<&Shared<String>, usize> = HashMap::default();
             for pod in self.read.items.iter().filter(|pod| pod.node().is_some()) {
                 *counts.entry(&pod.node_name).or_default() += 1;
@@ -172,25 +169,26 @@ impl Listing<Pod> {
         by_node.get(node).map(Vec::as_slice).unwrap_or_default()
     }
 
-    /// Puts a pod in the place of the one of its name, if there is one.
+    /// Inserts a pod, replacing any with the same namespace and name. Copies the whole list.
     pub fn store(&mut self, pod: Pod) {
         let others = self.seen().filter(|other| key(*other) != key(&pod)).cloned();
         let all = others.chain([pod.clone()]).collect();
         self.put(all);
     }
 
-    /// Takes a pod out.
+    /// Removes a pod. Copies the whole list.
     pub fn remove(&mut self, namespace: &str, name: &str) {
         let others = self.seen().filter(|other| key(*other) != (namespace, name)).cloned();
         let others = others.collect();
         self.put(others);
     }
 
-    /// Takes pods out, by their indexes in [`Listing::seen`], and puts others in. Each comes with
-    /// the index of the one whose place it takes, where that is gone and the order stays.
+    /// Removes the pods in `gone` and inserts those in `new`, each paired with the id of the pod
+    /// that it replaces.
     ///
-    /// Gives the indexes of those that are others now, where each has taken the place of one;
-    /// `None` where all pods were put in order anew.
+    /// If every new pod can take that id without breaking the sort order, and no id stays vacant,
+    /// only the overlay changes and the changed ids are returned. Otherwise the list is rebuilt,
+    /// all ids become invalid, and the result is `None`.
     pub fn exchange(
         &mut self,
         gone: impl IntoIterator<Item = PodId>,
@@ -224,7 +222,7 @@ impl Listing<Pod> {
     }
 
     fn take_places(&mut self, others: BTreeMap<usize, Pod>) {
-        // For each node that some leave or come to: whether some leave it, and those that come.
+        // For each affected node: whether any pod leaves it, and the indexes of arriving pods.
         let mut nodes: HashMap<Shared<String>, (bool, Vec<u32>)> = HashMap::default();
         for (place, pod) in &others {
             nodes.entry(self.nth(*place).node_name.clone()).or_default().0 = true;
@@ -285,7 +283,7 @@ mod tests {
             (vec!["a-b", "web-0"], vec!["a+", "x"])
         );
         assert!(next.find("n", "a").is_none() && next.find("n", "a+").is_some());
-        // Nobody takes the place of the one, and that of the other is not empty.
+        // Slot 1 stays vacant and slot 2 is still occupied, so the list is rebuilt.
         assert_eq!(next.exchange([1.into()], vec![(2.into(), pod("web-0+", 2))]), None);
         assert_eq!(names(next.seen()), ["a+", "web-0", "web-0+", "x"]);
         assert_eq!(names(next.seen_on("2")), ["a+", "web-0+", "x"]);

@@ -1,6 +1,6 @@
-//! Places in a text.
+//! Line and column positions for error messages.
 
-/// A place in an input: line and column, both from 1, columns in characters.
+/// A 1-based line and column. Columns count characters, not bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Place {
     pub line: u32,
@@ -8,10 +8,9 @@ pub struct Place {
 }
 
 impl Place {
-    /// The beginning of a text.
     pub(super) const START: Self = Self { line: 1, column: 1 };
 
-    /// The place after the bytes.
+    /// Returns the position after advancing over UTF-8 `bytes`.
     pub(super) fn after(self, bytes: &[u8]) -> Self {
         let characters = |bytes: &[u8]| size(count(bytes, |byte| byte & 0xc0 != 0x80));
         let breaks = count(bytes, |byte| byte == b'\n');
@@ -28,7 +27,7 @@ impl Place {
         }
     }
 
-    /// A place counted from `self`, seen from where `self` is counted from.
+    /// Converts a 1-based line and column relative to `self` into an absolute position.
     pub(super) fn plus(self, line: u64, column: u64) -> Self {
         let (line, column) = (size(line).max(1), size(column).max(1));
         let column = if line == 1 { self.column.saturating_add(column - 1) } else { column };
@@ -36,7 +35,7 @@ impl Place {
     }
 }
 
-/// How many bytes are wanted ones. Sums that fit into a byte let the processor count many at once.
+/// Counts matching bytes. Summing chunks of 255 in a `u8` lets the compiler vectorize the loop.
 fn count(bytes: &[u8], wanted: impl Fn(u8) -> bool) -> usize {
     let part = |part: &[u8]| part.iter().map(|&byte| u8::from(wanted(byte))).sum::<u8>();
     bytes.chunks(255).map(|bytes| usize::from(part(bytes))).sum()

@@ -1,4 +1,4 @@
-//! A line on a terminal that says what takes so long.
+//! A status line on the terminal for slow operations.
 
 use std::io::{self, IsTerminal, Write};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -9,42 +9,42 @@ use std::time::{Duration, Instant};
 
 use super::signals::{self, Signal};
 
-/// What is done sooner is not worth a line.
+/// Delay before the line first appears.
 const PATIENCE: Duration = Duration::from_secs(1);
 
-/// How often the line is drawn.
+/// Interval between redraws.
 const TICK: Duration = Duration::from_millis(500);
 
-/// Clears the line that the cursor is on.
+/// Escape sequence that clears the current line.
 const CLEAR: &str = "\r\u{1b}[K";
 
 static ON: AtomicBool = AtomicBool::new(false);
 static DRAWN: Mutex<bool> = Mutex::new(false);
 
-/// Shows a line while it lives, once that is longer than a second, where standard error is a
-/// terminal.
+/// A guard that shows a status line until it is dropped. The line appears after one second, and
+/// only if standard error is a terminal.
 #[derive(Debug)]
 #[must_use]
 pub struct Progress {
-    /// Dropped to end the thread.
+    /// Dropping the sender stops the drawing thread.
     stop: Option<mpsc::Sender<()>>,
     thread: Option<JoinHandle<()>>,
 }
 
 impl Progress {
-    /// Lets lines be shown from now on. Who completes words or watches leaves the terminal to
-    /// others.
+    /// Enables status lines if the terminal supports them. They stay off during shell completion
+    /// and watches, which do not leave the terminal free.
     pub fn allow() {
         let able = std::env::var_os("TERM").is_some_and(|term| term != "dumb");
         ON.store(able && io::stderr().is_terminal(), Ordering::Relaxed);
     }
 
-    /// Lets no line be shown from now on.
+    /// Disables status lines.
     pub fn forbid() {
         ON.store(false, Ordering::Relaxed);
     }
 
-    /// Says that this goes on, which began `since` then. The text is shown as it is.
+    /// Shows `what` with the time elapsed since `since`. The text is not escaped.
     pub fn new(what: impl Into<String>, since: Instant) -> Self {
         if !ON.load(Ordering::Relaxed) {
             return Self { stop: None, thread: None };
@@ -62,7 +62,7 @@ impl Drop for Progress {
     fn drop(&mut self) {
         drop(self.stop.take());
         if let Some(thread) = self.thread.take() {
-            // What is printed next finds the line clear.
+            // Wait for the line to be cleared before the caller prints anything else.
             let _ = thread.join();
         }
     }
@@ -97,7 +97,7 @@ fn columns() -> usize {
         .map_or(80, |(terminal_size::Width(columns), _)| columns.into())
 }
 
-/// The line, cut so that it does not wrap.
+/// Formats the status line, truncated so that it does not wrap.
 fn line(what: &str, elapsed: Duration, columns: usize) -> String {
     let time = format!(", {} s", elapsed.as_secs());
     let room = columns.saturating_sub(time.chars().count() + 1);
@@ -105,12 +105,12 @@ fn line(what: &str, elapsed: Duration, columns: usize) -> String {
     format!("{what}{time}")
 }
 
-/// Clears the line, so that something else can be said.
+/// Clears the status line, so that other output can be printed.
 pub fn clear_line() {
     clear(&mut drawn());
 }
 
-/// Ends the process, and leaves no half line behind.
+/// Clears the status line and exits the process.
 pub fn end(code: u8) -> ! {
     let mut drawn = drawn();
     clear(&mut drawn);

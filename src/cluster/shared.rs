@@ -1,7 +1,8 @@
-//! Values that many objects have in common, held once.
+//! Interning for values that many objects have in common.
 //!
-//! The pods of a large cluster differ in their names and places, hardly in what they ask for. What
-//! was read before is recognised by its text, before anything is made of it, or by its value.
+//! Pods in a large cluster differ in name and node, but mostly have the same specs. [`Shared`]
+//! stores each distinct value once, in a global pool per type. A small thread-local cache also maps
+//! recently seen JSON or protobuf bytes to their value, so most repeats are not even deserialized.
 
 use std::borrow::Borrow;
 use std::cell::{Cell, RefCell};
@@ -17,26 +18,26 @@ use serde::de::{DeserializeOwned, DeserializeSeed, Error as _, SeqAccess, Visito
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::value::RawValue;
 
-/// What a deserializer is asked for where a value is shared.
+/// The newtype name by which a deserializer recognizes a [`Shared`] value.
 pub const NAME: &str = "Shared";
 
-/// Bytes of text by which values of one type are recognised. What is alike stands close together in
-/// a list.
+/// Size limit of the decode cache in bytes, per type and thread. A small cache is enough, because
+/// similar objects are adjacent in a list.
 const TEXTS: usize = 16 << 10;
 
-/// So many more texts than this that were new, for each one that was known, and looking for them is
-/// given up: they hold what differs every time.
+/// Misses per hit at which the JSON decode cache is bypassed, because the type's values rarely
+/// repeat.
 const NEW: u32 = 4;
 
-/// How JSON text is told from other bytes.
+/// The encoding tag of JSON in the decode cache.
 const JSON: u64 = 0;
 
 thread_local! {
-    /// Whether what is deserialized is JSON text in memory.
+    /// Whether the current deserializer reads in-memory JSON, and can lend a `RawValue`.
     static TEXT: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Deserializes from JSON text in memory, of which parts are recognised.
+/// Runs `read` with the JSON decode cache enabled. `read` must deserialize from in-memory JSON.
 pub fn from_text<R>(read: impl FnOnce() -> R) -> R {
     let before = TEXT.replace(true);
     let result = read();
@@ -44,28 +45,27 @@ pub fn from_text<R>(read: impl FnOnce() -> R) -> R {
     result
 }
 
-/// A value that others may hold too. The zero value takes no room. To change it makes a copy where
-/// others hold it.
+/// An interned, copy-on-write value. The default value needs no allocation.
 pub struct Shared<T>(Option<Arc<T>>);
 
-/// A type of which equal values are held once.
+/// A type that can be interned. Implement it with [`pooled!`](crate::pooled).
 pub trait Pooled: Clone + Default + Eq + Hash + Send + Sync + 'static {
-    /// The zero value.
+    /// Returns the default value.
     fn zero() -> &'static Self;
 
-    /// Gives back room that it does not need.
+    /// Releases spare capacity before the value enters the pool.
     fn shrink(&mut self) {}
 
-    /// The values that are held.
+    /// Returns the global pool of this type.
     fn values() -> &'static Mutex<HashSet<Arc<Self>>>;
 
-    /// The texts that this thread knows.
+    /// Returns the thread-local decode cache of this type.
     fn texts() -> &'static LocalKey<RefCell<Texts<Self>>>;
 }
 
-/// Values by what they were read from.
+/// A cache from encoded bytes to decoded values.
 pub struct Texts<T> {
-    /// By how they were written, then by the text.
+    /// Keyed by encoding tag, then by the encoded bytes.
     values: HashMap<u64, HashMap<Box<[u8]>, Shared<T>>>,
     held: usize,
     known: u32,
@@ -84,7 +84,7 @@ impl<T> Default for Texts<T> {
     }
 }
 
-/// Lets equal values of these types be held once.
+/// Implements `Pooled` for each type. `Type: method` names a method that releases spare capacity.
 #[macro_export]
 macro_rules! pooled {
     ($($name:ty $(: $shrink:ident)?),* $(,)?) => {$(
@@ -115,7 +115,7 @@ macro_rules! pooled {
 }
 
 impl<T: Pooled> Shared<T> {
-    /// The value, held together with those that equal it.
+    /// Interns `value`.
     pub fn new(mut value: T) -> Self {
         if value == *T::zero() {
             return Self(None);
@@ -130,23 +130,23 @@ impl<T: Pooled> Shared<T> {
         Self(Some(value))
     }
 
-    /// A value that most often equals this one.
+    /// Interns `value`, without locking the pool in the common case that it equals `self`.
     pub fn or_other(&self, value: &T) -> Self {
         let same = std::ptr::eq(&**self, value) || **self == *value;
         if same { self.clone() } else { Self::new(value.clone()) }
     }
 
-    /// The value, told by its place in memory from all others.
+    /// Wraps `value` without interning it, so that its address is unique.
     pub fn alone(value: T) -> Self {
         Self(Some(Arc::new(value)))
     }
 
-    /// Whether texts come again often enough to be looked for.
+    /// Returns whether the decode cache hits often enough to be worth a lookup.
     fn worth_a_look() -> bool {
         T::texts().with_borrow(|texts| texts.new / NEW < texts.known + 256)
     }
 
-    /// What the text was before.
+    /// Looks up encoded bytes in the decode cache, and counts the hit or miss.
     fn known(form: u64, text: &[u8]) -> Option<Self> {
         T::texts().with_borrow_mut(|texts| {
             let known = texts.values.get(&form).and_then(|values| values.get(text)).cloned();
@@ -341,7 +341,8 @@ impl<'de, T: Pooled + DeserializeOwned> Visitor<'de> for Recognised<T> {
         Ok(value)
     }
 
-    /// From [`protobuf`](super::protobuf): how it is encoded, its bytes, and itself.
+    /// Handles [`protobuf`](super::protobuf), which passes a sequence of the encoding tag, the raw
+    /// bytes and the value. The value is decoded only on a cache miss.
     fn visit_seq<A: SeqAccess<'de>>(self, mut parts: A) -> Result<Shared<T>, A::Error> {
         let missing = || A::Error::custom("a value without its parts");
         let form = parts.next_element::<u64>()?.ok_or_else(missing)?;
@@ -355,7 +356,7 @@ impl<'de, T: Pooled + DeserializeOwned> Visitor<'de> for Recognised<T> {
     }
 }
 
-/// Finds what bytes were before, or gives them back.
+/// A seed that looks up bytes in the decode cache. On a miss it returns a copy of the bytes.
 struct Lookup<T>(u64, PhantomData<T>);
 
 impl<'de, T: Pooled> DeserializeSeed<'de> for Lookup<T> {

@@ -1,4 +1,7 @@
-//! Signals that ask this process to end, and who has the first word then.
+//! Handling of termination signals.
+//!
+//! By default a signal clears the progress line and exits. Commands that change the cluster install
+//! a handler instead, so that they can undo their changes first.
 
 use std::process::{Command, Stdio};
 use std::sync::{Arc, Mutex, PoisonError, mpsc};
@@ -6,22 +9,21 @@ use std::{io, thread};
 
 use super::progress;
 
-/// What asks this process to end.
+/// A signal that asks the process to terminate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Signal {
     /// Ctrl-C.
     Interrupt,
     /// The terminal was closed.
     Hangup,
-    /// `kill`, or a machine that shuts down.
+    /// `kill`, or a system shutdown.
     Terminate,
 }
 
 impl Signal {
-    /// All of them.
     pub const ALL: [Self; 3] = [Self::Interrupt, Self::Hangup, Self::Terminate];
 
-    /// The exit code of what it ends, as shells have it.
+    /// Returns the conventional exit code: 128 plus the signal number.
     pub const fn exit(self) -> u8 {
         match self {
             Self::Hangup => 129,
@@ -30,7 +32,7 @@ impl Signal {
         }
     }
 
-    /// Its name, without `SIG`.
+    /// Returns the signal's name without the `SIG` prefix.
     const fn name(self) -> &'static str {
         match self {
             Self::Interrupt => "INT",
@@ -39,7 +41,7 @@ impl Signal {
         }
     }
 
-    /// What a person calls it.
+    /// Returns a description for messages.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Interrupt => "Ctrl-C",
@@ -48,8 +50,10 @@ impl Signal {
         }
     }
 
-    /// Whether who started this process wants it to be ignored, as `nohup` does. A process inherits
-    /// that from this one, and ends by the signal otherwise.
+    /// Returns whether the parent process set this signal to be ignored, as `nohup` does.
+    ///
+    /// Querying the disposition directly needs unsafe code. A child inherits it, so this starts a
+    /// shell that signals itself, and checks whether it survives.
     fn ignored(self) -> bool {
         let mut kill = Command::new("sh");
         kill.args(["-c", "kill -s \"$0\" $$", self.name()]).stdin(Stdio::null());
@@ -60,11 +64,12 @@ impl Signal {
 
 type Handler = Arc<dyn Fn(Signal) + Send + Sync>;
 
-/// Who is told; nobody: the process ends.
+/// The installed handler. Without one, a signal exits the process.
 static HANDLER: Mutex<Option<Handler>> = Mutex::new(None);
 static HEARD: Mutex<Vec<Signal>> = Mutex::new(Vec::new());
 
-/// Tells this of each signal from now on, in a thread of its own, in place of ending the process.
+/// Installs a handler for all termination signals. It runs on a background thread, and the process
+/// no longer exits on a signal.
 pub fn tell(handler: impl Fn(Signal) + Send + Sync + 'static) {
     *HANDLER.lock().unwrap_or_else(PoisonError::into_inner) = Some(Arc::new(handler));
     for signal in Signal::ALL {
@@ -72,13 +77,14 @@ pub fn tell(handler: impl Fn(Signal) + Send + Sync + 'static) {
     }
 }
 
-/// Lets signals end the process again.
+/// Removes the handler, so that signals exit the process again.
 pub fn tell_nobody() {
     *HANDLER.lock().unwrap_or_else(PoisonError::into_inner) = None;
 }
 
-/// Ends the process at this signal, without half a line left behind, or tells who wants to know.
-/// Returns once that is so.
+/// Starts listening for `signal`, and returns once the listener is registered.
+///
+/// The listener calls the installed handler. Without one, it clears the progress line and exits.
 pub fn listen(signal: Signal) {
     let mut heard = HEARD.lock().unwrap_or_else(PoisonError::into_inner);
     if heard.contains(&signal) {
@@ -89,13 +95,13 @@ pub fn listen(signal: Signal) {
         return;
     }
     let (ready, listens) = mpsc::channel();
-    // A thread of its own: the first one may be busy with something that does not look up.
+    // Use a dedicated thread, because the main thread may be in a long computation.
     let waits = move || -> io::Result<()> {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         runtime.block_on(each(signal, ready))
     };
     if thread::Builder::new().spawn(waits).is_ok() {
-        // An error is the end of that thread: then the signal does what it does by itself.
+        // An error means that the listener failed to start, so the default action applies.
         let _ = listens.recv();
     }
 }

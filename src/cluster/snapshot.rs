@@ -1,4 +1,4 @@
-//! The immutable model that every rule reads, and what was *not* read.
+//! The cluster state that all rules read, including a record of what could not be read.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use super::kinds::Kind;
 use super::listings::Listings;
 use super::objects::{Node, Pod};
 
-/// Where the objects came from.
+/// The origin of a snapshot's objects.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Source {
     /// A running API server.
@@ -22,67 +22,66 @@ pub enum Source {
     Files,
 }
 
-/// The minor version of a 1.x API server.
+/// The version that the API server reports at `/version`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ServerVersion {
-    /// As the server writes it, such as `v1.36.3`.
+    /// The full version string, such as `v1.36.3`.
     pub git_version: String,
 }
 
 impl ServerVersion {
-    /// The minor version, such as 36; `None` where it cannot be told.
+    /// Returns the minor version, such as 36, or `None` if the string is not a 1.x version.
     pub fn minor(&self) -> Option<u32> {
         let rest = self.git_version.trim_start_matches('v').strip_prefix("1.")?;
         rest.split(|character: char| !character.is_ascii_digit()).next()?.parse().ok()
     }
 }
 
-/// Something that an answer supposes.
+/// An assumption that a result depends on.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Assumed {
     pub what: String,
-    /// What was not read, or who said so.
+    /// The reason for the assumption: the missing data, or the flag that requested it.
     pub why: String,
-    /// Whether the user asked for it.
+    /// Whether the user requested the assumption.
     #[serde(skip)]
     pub given: bool,
 }
 
-/// Everything that was read, at one moment.
+/// The objects read from a cluster at one point in time. Dereferences to its [`Listings`].
 #[derive(Clone, Debug, Default)]
 pub struct Snapshot {
-    /// Where from.
     pub source: Source,
     /// Name of the kubeconfig context.
     pub context: Option<String>,
     /// URL of the API server.
     pub server: Option<String>,
-    /// Version of the API server.
     pub server_version: Option<ServerVersion>,
-    /// When, by the API server's clock; `None` for files that do not say.
+    /// Time of the read by the API server's clock. `None` for files without a timestamp.
     pub observed_at: Option<Timestamp>,
-    /// Whether files were said to be the whole cluster.
+    /// Whether the files are declared to hold the whole cluster, as with `--complete`.
     pub complete: bool,
-    /// What speaks against that, where it was said. They are taken for a part of the cluster then.
+    /// Evidence that the files are incomplete despite `--complete`. If set, `complete` is false.
     pub contradiction: Option<InputError>,
-    /// How many things in folders were passed over, as they are no Kubernetes objects.
+    /// Number of files and documents in directories that were skipped because they are not
+    /// Kubernetes objects.
     pub passed_over: usize,
-    /// By which address kubelets reach the API servers, as kubeadm keeps it; empty where none is
-    /// set, `None` where that was not read.
+    /// kubeadm's `controlPlaneEndpoint`, the address at which kubelets reach the API servers. Empty
+    /// if it is unset, and `None` if it was not read.
     pub control_plane_endpoint: Option<String>,
     pub objects: Listings,
-    /// What is supposed of kinds that were not read.
+    /// Assumptions made in place of data that was not read.
     pub assumed: Vec<Assumed>,
-    /// Kind, namespace and name of the Jobs and StatefulSets that only their pods tell of.
+    /// Kind, namespace and name of each Job and StatefulSet that was inferred from its pods.
     pub inferred: BTreeSet<(Kind, String, String)>,
-    /// Whether some of what admits pods, such as quotas, was not read.
+    /// Whether some objects that affect pod admission, such as quotas, were not read.
     pub admission_assumed: bool,
-    /// What the API server answered when it was asked to try the drain.
+    /// Results of server-side dry runs.
     pub answers: Arc<Answers>,
 }
 
 impl Snapshot {
-    /// Whether a Job or a StatefulSet was not read, but made up from its pods.
+    /// Returns whether a Job or StatefulSet was inferred from its pods instead of being read.
     pub fn is_inferred(&self, kind: Kind, namespace: &str, name: &str) -> bool {
         self.inferred.contains(&(kind, namespace.to_owned(), name.to_owned()))
     }
@@ -97,26 +96,27 @@ impl std::ops::Deref for Snapshot {
 }
 
 impl Snapshot {
-    /// Whether what it lacks is not in the cluster either, apart from what was not read.
+    /// Returns whether an object that is missing from a scope that was read is also missing from
+    /// the cluster. This holds for live reads and for complete files.
     pub fn whole(&self) -> bool {
         self.source == Source::Live || self.complete
     }
 
-    /// Whether the server refused a list.
+    /// Returns whether any list request was forbidden.
     pub fn refused(&self) -> bool {
         let outcomes = Kind::ALL.iter().flat_map(|kind| self.objects.coverage(*kind));
         let mut missing = outcomes.filter_map(|(_, outcome)| outcome.as_ref().err());
         missing.any(|missing| missing.reason == Reason::Forbidden)
     }
 
-    /// Whether a pod's processes run, Ready or not: it is Running and not terminating, on a node
-    /// whose kubelet answers. A node that was not read is taken to answer.
+    /// Returns whether the pod is Running and not terminating, on a node with a responsive kubelet.
+    /// The pod need not be Ready.
     pub fn runs(&self, pod: &Pod) -> bool {
         pod.status.phase == "Running" && !pod.metadata.terminating() && self.node_answers(pod)
     }
 
-    /// Whether the kubelet of the pod's node answers. A node that was not read is taken to, and a
-    /// pod without a node too.
+    /// Returns whether the kubelet on the pod's node is responsive. Defaults to true if the pod is
+    /// unbound or its node was not read.
     pub fn node_answers(&self, pod: &Pod) -> bool {
         let node = pod.node().and_then(|node| self.nodes.find("", node));
         node.is_none_or(Node::answers)

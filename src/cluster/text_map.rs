@@ -1,5 +1,5 @@
-//! Maps from names to small values, in one piece of memory: a large cluster has a hundred thousand,
-//! most of under ten entries.
+//! A compact map for labels and similar data. A large cluster has about 100,000 such maps, most
+//! with fewer than ten entries, so each is a single sorted vector.
 
 use std::fmt;
 use std::marker::PhantomData;
@@ -12,20 +12,18 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::shared::Shared;
 
-/// A sorted map from names, of which a cluster has few. Reads maps alone, where [`LiteMap`] would
-/// take a list too.
+/// A sorted map with interned string keys. Unlike [`LiteMap`], it does not deserialize from a list.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TextMap<V>(LiteMap<Shared<String>, V>);
 
 impl<V> TextMap<V> {
-    /// An empty map.
     pub const fn new() -> Self {
         Self(LiteMap::new_vec())
     }
 }
 
 impl TextMap<CompactString> {
-    /// The text of a name.
+    /// Returns the value of a key as `&str`.
     pub fn text(&self, name: &str) -> Option<&str> {
         self.get(name).map(CompactString::as_str)
     }
@@ -64,7 +62,7 @@ impl<V, K: Into<Shared<String>>, W: Into<V>, const N: usize> From<[(K, W); N]> f
 }
 
 impl<V, K: Into<Shared<String>>, W: Into<V>> FromIterator<(K, W)> for TextMap<V> {
-    /// Of a name given twice, the last value stays.
+    /// Keeps the last value of a duplicate key.
     fn from_iter<I: IntoIterator<Item = (K, W)>>(entries: I) -> Self {
         let entries = entries.into_iter().map(|(name, value)| (name.into(), value.into()));
         let mut entries = entries.collect::<LiteMap<_, _>>().into_tuple_vec();

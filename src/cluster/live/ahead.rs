@@ -1,4 +1,4 @@
-//! Pages of a long list, each decoded on a thread of its own while the next ones arrive.
+//! Decodes each page of a long list on a background thread while the next page downloads.
 
 use std::sync::mpsc;
 
@@ -10,21 +10,21 @@ use super::Fault;
 use super::decode::{ListDecoder, Page, Receiver, accepts};
 use crate::cluster::kinds::Kind;
 
-/// Parts of a page's text that wait to be decoded. Where there are as many, reading waits too, and
-/// the memory that they would take stays free.
+/// Maximum number of body chunks queued for the decoder. A full queue blocks the download, which
+/// bounds memory use.
 const WAITING: usize = 16;
 
-/// Hands a page's text on as it arrives.
+/// A receiver that forwards a page's body to a background decoder.
 pub(super) struct Ahead {
     kind: Kind,
     text: mpsc::SyncSender<Bytes>,
     begun: Begun,
 }
 
-/// A page that is being decoded.
+/// Handles to a page that is being decoded.
 pub(super) struct Begun {
-    /// Where the next page begins, as soon as it is known: API servers tell before the first
-    /// object. Nothing, if the page cannot be decoded.
+    /// Resolves to the continue token as soon as it is decoded. API servers send it before the
+    /// first object. The channel closes without a value if decoding fails before that.
     pub(super) token: oneshot::Receiver<Option<String>>,
     pub(super) page: JoinHandle<Result<Page, Fault>>,
 }
@@ -49,7 +49,7 @@ fn decode(
         if let Some(token) = decoder.token()
             && let Some(tell) = tell.take()
         {
-            // Who asked may have given up.
+            // The reader may have abandoned the list.
             let _ = tell.send(token.clone());
         }
     }
@@ -68,7 +68,7 @@ impl Receiver for Ahead {
     }
 
     fn take(&mut self, bytes: &Bytes) -> Result<(), String> {
-        // What is wrong with the text is told by the page.
+        // A closed channel means that decoding failed. The page's task reports that error.
         let _ = self.text.send(bytes.clone());
         Ok(())
     }

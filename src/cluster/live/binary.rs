@@ -1,6 +1,6 @@
-//! Lists in the API server's binary encoding, taken as they arrive.
+//! Streaming decoder for pod lists in the API server's protobuf encoding.
 //!
-//! A list is the `raw` of an envelope that says what it is
+//! The list is the `raw` field of an envelope that also names its kind
 //! (`k8s.io/apimachinery/pkg/runtime/generated.proto`, Unknown).
 
 use bytes::Bytes;
@@ -15,10 +15,9 @@ use crate::cluster::protobuf::fields::{LIST_META, POD};
 use crate::cluster::protobuf::wire::{Payload, begun, field, number};
 use crate::cluster::protobuf::{MAGIC, Message, object};
 
-/// What an API server calls this encoding.
 pub(super) const MEDIA_TYPE: &str = "application/vnd.kubernetes.protobuf";
 
-/// Bytes that begin the envelope's `raw`: its number and its wire type.
+/// The tag of the envelope's `raw` field: field number 2, length-delimited.
 const RAW: u8 = 2 << 3 | 2;
 
 #[derive(Default, Deserialize)]
@@ -27,7 +26,7 @@ struct ListMeta {
     r#continue: Option<String>,
 }
 
-/// What is in an envelope, by its first field.
+/// Returns `kind` from an encoded `TypeMeta`, the first field of the envelope.
 fn kind_of(mut bytes: &[u8]) -> Result<String, Error> {
     let mut kind = String::new();
     while !bytes.is_empty() {
@@ -38,7 +37,8 @@ fn kind_of(mut bytes: &[u8]) -> Result<String, Error> {
     Ok(kind)
 }
 
-/// A small object that came whole, with its kind; `None` where it is not in this encoding.
+/// Decodes a fully buffered object, and returns it with its kind. Returns `None` if `bytes` is not
+/// valid protobuf.
 pub(super) fn whole<'de, T: Deserialize<'de>>(
     message: &'static Message,
     bytes: &'de [u8],
@@ -57,16 +57,16 @@ pub(super) fn whole<'de, T: Deserialize<'de>>(
     Some((kind, found?))
 }
 
-/// Where in the answer the bytes go on.
+/// The decoder's position in the response.
 enum Place {
     Start,
-    /// In the envelope, before or after its list.
+    /// In the envelope, before or after the list.
     Envelope,
-    /// In the list, of which so many bytes are to come.
+    /// In the list, with this many bytes remaining.
     List(usize),
 }
 
-/// Takes a page of pods apart, object by object.
+/// Decodes one page of pods incrementally.
 pub(super) struct BinaryDecoder {
     page: Page,
     bytes: Vec<u8>,
@@ -90,12 +90,12 @@ impl BinaryDecoder {
         }
     }
 
-    /// Where the next page begins, once that was read; `Some(None)` on the last.
+    /// Returns the continue token once it is known. `Some(None)` marks the last page.
     pub(super) fn token(&self) -> Option<&Option<String>> {
         self.told.then_some(&self.page.token)
     }
 
-    /// Goes on as far as the bytes allow, and gives how many are left.
+    /// Decodes all complete fields in `rest`, and returns the number of unconsumed bytes.
     fn advance(&mut self, mut rest: &[u8]) -> Result<usize, String> {
         loop {
             match self.place {
@@ -128,7 +128,8 @@ impl BinaryDecoder {
                         }
                         self.named = true;
                     }
-                    // Nothing packs what is inside, and nobody could read it.
+                    // Field 3 is `contentEncoding`. API servers leave it empty, and no encoding is
+                    // supported here.
                     Some((3, Payload::Bytes(encoding))) if !encoding.is_empty() => {
                         return Err(format!(
                             "the list is encoded as {}",
@@ -138,7 +139,7 @@ impl BinaryDecoder {
                     Some(_) => {}
                 },
                 Place::List(0) => {
-                    // The last page says nothing.
+                    // The list has ended. If it had no continue token, this is the last page.
                     self.told = true;
                     self.place = Place::Envelope;
                 }
@@ -196,7 +197,7 @@ impl Receiver for BinaryDecoder {
                 MAX_OBJECT >> 20
             ));
         }
-        // Twice as much each time, so that a large object is not begun over and over.
+        // Wait for the buffer to double, to avoid quadratic work on a large object.
         self.wanted = left + left.max(STEP);
         Ok(())
     }

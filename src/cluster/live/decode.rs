@@ -1,4 +1,4 @@
-//! Bodies of answers, taken as they arrive.
+//! Incremental decoding of response bodies.
 
 use bytes::Bytes;
 use serde::Deserialize;
@@ -10,32 +10,32 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
 use crate::cluster::protobuf::MAGIC;
 
-/// Bytes of one object. etcd takes 1.5 MB by default; nobody runs it with ten times that.
+/// Maximum size of one object in bytes, about ten times etcd's default limit of 1.5 MB.
 pub(super) const MAX_OBJECT: usize = 16 << 20;
 
-/// Bytes of an answer that is not a list, of which the rest is of no use.
+/// Default size limit in bytes for responses that are not streamed, such as errors.
 pub(super) const MAX_DOCUMENT: usize = 1 << 20;
 
-/// Bytes that are gathered before an object that was not whole is tried again.
+/// Minimum number of new bytes to buffer before parsing an incomplete object again.
 pub(super) const STEP: usize = 64 << 10;
 
-/// Takes a body as it arrives.
+/// A consumer of a streamed response body.
 pub(super) trait Receiver {
     type Output;
 
-    /// The media types that it understands, the best one first.
+    /// Returns the `Accept` header, with the preferred media type first.
     fn accepts(&self) -> String {
         "application/json".to_owned()
     }
 
-    /// Takes the next bytes. The error says what is wrong with them.
+    /// Consumes the next chunk. Fails with a message if the data is invalid.
     fn take(&mut self, bytes: &Bytes) -> Result<(), String>;
 
-    /// The body is over.
+    /// Returns the result after the last chunk.
     fn finish(self) -> Result<Self::Output, Fault>;
 }
 
-/// A small document.
+/// A receiver that buffers a small JSON response and parses it at the end.
 pub(super) struct Document<T> {
     text: Vec<u8>,
     largest: usize,
@@ -43,7 +43,7 @@ pub(super) struct Document<T> {
 }
 
 impl<T> Document<T> {
-    /// A document of at most so many bytes.
+    /// Creates a receiver that accepts at most `largest` bytes.
     pub(super) fn up_to(largest: usize) -> Self {
         Self { text: Vec::new(), largest, output: std::marker::PhantomData }
     }
@@ -83,25 +83,25 @@ impl<T: for<'de> Deserialize<'de>> Receiver for Document<T> {
 pub(super) struct Page {
     pub(super) objects: Listings,
     pub(super) count: usize,
-    /// Where the next page begins; `None` on the last.
+    /// The continue token. `None` on the last page.
     pub(super) token: Option<String>,
 }
 
-/// Takes a page of a list, as the server chose to send it.
+/// Decodes a page as JSON or protobuf, depending on its first byte.
 pub(super) struct ListDecoder {
     kind: Kind,
     form: Form,
 }
 
 enum Form {
-    /// Nothing came yet.
+    /// No data has arrived yet.
     Unknown,
     Json(JsonDecoder),
     Binary(BinaryDecoder),
 }
 
-/// The media types of lists of a kind. Pods are most of what a cluster holds, so they are worth a
-/// table of their fields.
+/// Returns the `Accept` header for lists of `kind`. Only pods use protobuf: they are most of a
+/// cluster's data, which justifies maintaining a table of their fields.
 pub(super) fn accepts(kind: Kind) -> String {
     match kind {
         Kind::Pod => format!("{MEDIA_TYPE}, application/json"),
@@ -114,7 +114,7 @@ impl ListDecoder {
         Self { kind, form: Form::Unknown }
     }
 
-    /// Where the next page begins, once that was read; `Some(None)` on the last.
+    /// Returns the continue token once it is known. `Some(None)` marks the last page.
     pub(super) fn token(&self) -> Option<&Option<String>> {
         match &self.form {
             Form::Unknown => None,

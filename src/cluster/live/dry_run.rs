@@ -1,4 +1,4 @@
-//! Requests that the API server takes through admission and does not store: with `dryRun=All`
+//! Server-side dry runs. With `dryRun=All`, the API server runs admission but persists nothing
 //! (`k8s.io/apiserver/pkg/endpoints/handlers/{create,delete}.go`,
 //! `k8s.io/apiserver/pkg/registry/generic/registry/dryrun.go`).
 
@@ -15,10 +15,10 @@ use super::fault::{Fault, Refusal};
 use super::paths::{encode, list_path};
 use super::{MAX_RETRIES, Reader};
 
-/// The part of every such request's query that keeps the server from storing anything.
+/// The query parameter that prevents the server from persisting a request.
 const ALL: &str = "dryRun=All";
 
-/// A request that changes nothing.
+/// A write request that always has `dryRun=All`.
 #[derive(Clone, Debug)]
 pub struct DryRun {
     method: Method,
@@ -32,7 +32,7 @@ impl DryRun {
         Self { method, path: format!("{path}?{ALL}"), body }
     }
 
-    /// The eviction of a pod, as `kubectl drain` sends it.
+    /// Builds the eviction request that `kubectl drain` sends.
     pub fn eviction(namespace: &str, pod: &str) -> Self {
         Self::new(
             Method::POST,
@@ -46,7 +46,7 @@ impl DryRun {
         )
     }
 
-    /// The deletion of a pod, as `kubectl drain --disable-eviction` sends it.
+    /// Builds the delete request that `kubectl drain --disable-eviction` sends.
     pub fn deletion(namespace: &str, pod: &str) -> Self {
         Self::new(
             Method::DELETE,
@@ -55,18 +55,17 @@ impl DryRun {
         )
     }
 
-    /// The creation of a pod.
+    /// Builds a request that creates a pod.
     pub fn creation(namespace: &str, pod: Value) -> Self {
         Self::new(Method::POST, &Kind::Pod.path(Some(&encode(namespace))), pod)
     }
 }
 
-/// All that is ever sent.
+/// A request that the reader can send. No variant modifies the cluster.
 #[derive(Clone, Copy)]
 pub(super) enum Sent<'a> {
-    /// A GET of this path and query.
+    /// A GET request for this path and query.
     Get(&'a str),
-    /// What changes nothing.
     DryRun(&'a DryRun),
 }
 
@@ -85,7 +84,7 @@ impl Sent<'_> {
         }
     }
 
-    /// The request, once its headers are told.
+    /// Builds the HTTP request. `headers` adds the caller's headers.
     pub(super) fn request(
         &self,
         headers: impl FnOnce(request::Builder) -> request::Builder,
@@ -101,32 +100,32 @@ impl Sent<'_> {
     }
 }
 
-/// What the server says.
+/// The result of a dry run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Tried {
-    /// It would store this.
+    /// The request is admitted, with this response body.
     Admitted(Value),
-    /// Admission takes it; a budget or a quota does not allow it now.
+    /// The request is blocked only temporarily, for example by a PDB or a quota.
     NotNow,
-    /// Admission refuses it.
+    /// Admission rejects the request.
     Denied(Denied),
-    /// The object is gone.
+    /// The object no longer exists.
     Gone,
-    /// We may not ask, in this namespace.
+    /// RBAC forbids the request in this namespace.
     NoRight(String),
-    /// It could not be asked.
+    /// The dry run could not be performed, for the given reason.
     Unasked(String),
 }
 
 impl Reader {
-    /// Has the server try a request.
+    /// Sends a dry run, and retries transient failures.
     pub async fn dry_run(&self, dry_run: &DryRun) -> Tried {
         let mut attempt = 0;
         loop {
             let answer = self.send(Sent::DryRun(dry_run), Document::<Value>::default()).await;
             let fault = match answer {
                 Ok(stored) => return Tried::Admitted(stored),
-                // What admission says it says again.
+                // Do not retry a rejection by the API server, because admission would repeat it.
                 Err(Fault::Refused(refusal)) if refusal.genuine => return judged(&refusal),
                 Err(fault) => fault,
             };
@@ -143,7 +142,7 @@ impl Reader {
         }
     }
 
-    /// An object as the server has it, with every field; `None` where it cannot be read.
+    /// Fetches an object with all of its fields. Returns `None` if it cannot be read.
     pub async fn whole(&self, kind: Kind, namespace: &str, name: &str) -> Option<Value> {
         let path = list_path(kind, &Scope::Namespace(namespace.to_owned()), None);
         let named = encode(&format!("metadata.name={name}"));
@@ -153,13 +152,14 @@ impl Reader {
     }
 }
 
-/// What a refusal means for later. That a budget or a quota has no room now is told by
-/// `pkg/registry/core/pod/storage/eviction.go`, which asks admission first, and by
-/// `k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go`, which comes last of all
-/// admission.
+/// Classifies a rejected dry run as temporary, permanent or inconclusive.
+///
+/// A rejection by a PDB or a quota implies that the rest of admission passed. Evictions run
+/// admission before the PDB check (`pkg/registry/core/pod/storage/eviction.go`), and quota is the
+/// last admission plugin (`k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go`).
 fn judged(refusal: &Refusal) -> Tried {
     let message = refusal.message.as_str();
-    // The pod's name says nothing, and is another one each time.
+    // Drop the prefix with the pod's name, which is generated anew for each request.
     let said = message.split_once(" is forbidden: ").map_or(message, |(_, why)| why).to_owned();
     let several_budgets = message.contains("more than one PodDisruptionBudget");
     match refusal.status.as_u16() {

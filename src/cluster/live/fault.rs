@@ -1,4 +1,4 @@
-//! What can go wrong with a request, and whether asking again may help.
+//! Request failures and the retry policy.
 
 use std::time::Duration;
 
@@ -7,43 +7,44 @@ use http::StatusCode;
 use crate::cluster::connect::ConnectError;
 use crate::cluster::snapshot::Reason;
 
-/// How long to wait before asking again.
+/// Limits of the exponential backoff between retries.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Patience {
-    /// The first pause; each one after it is twice as long.
+    /// The first delay. It doubles with each retry.
     pub(super) first: Duration,
-    /// The longest that a server's `Retry-After` may ask for, so that it cannot hold us for ever.
+    /// The maximum delay. It also caps `Retry-After`, so that a server cannot stall the client.
     pub(super) longest: Duration,
 }
 
 pub(super) const PATIENCE: Patience =
     Patience { first: Duration::from_millis(500), longest: Duration::from_secs(10) };
 
-/// What became of one request.
+/// The failure of one request.
 #[derive(Debug)]
 pub(super) enum Fault {
-    /// No answer, or one that every request would get.
+    /// A connection or authentication error, which would affect every request.
     Connect(ConnectError),
-    /// No whole answer within this time.
+    /// The response did not complete within this timeout.
     Silent(Duration),
-    /// The answer broke off.
+    /// The response was truncated.
     Cut(String),
-    /// The server says no.
+    /// The server responded with a non-2xx status.
     Refused(Refusal),
-    /// The answer is not what was asked for.
+    /// The response is malformed or has unexpected content.
     Garbage(String),
 }
 
-/// An answer other than 2xx.
+/// A non-2xx response.
 #[derive(Debug)]
 pub(super) struct Refusal {
     pub(super) status: StatusCode,
     pub(super) message: String,
-    /// Whether it is a Kubernetes `Status`, so that the API server itself said it.
+    /// Whether the body is a Kubernetes `Status`, meaning that it came from the API server and not
+    /// from a proxy.
     pub(super) genuine: bool,
-    /// Whether it names an object, so that the resource itself exists.
+    /// Whether the status names an object, which shows that the resource type exists.
     pub(super) named: bool,
-    /// Whether it is an eviction that a budget does not allow.
+    /// Whether a PDB blocked an eviction.
     pub(super) budget: bool,
     pub(super) retry_after: Option<Duration>,
 }
@@ -56,7 +57,7 @@ impl Fault {
         }
     }
 
-    /// How long to wait before asking again; `None` if it would be of no use.
+    /// Returns the delay before a retry, or `None` if the failure is permanent.
     pub(super) fn pause(
         &self,
         attempt: u32,
@@ -66,8 +67,8 @@ impl Fault {
         let backoff = patience.first.saturating_mul(1 << attempt.min(10)).min(patience.longest);
         match self {
             Self::Cut(_) => Some(backoff),
-            // A first connection that fails is told at once; a later one may have met a restarting
-            // server.
+            // Report a failed first connection immediately. A later failure may be an API server
+            // restart, so retry it.
             Self::Connect(ConnectError::Unreachable { .. }) if reached => Some(backoff),
             Self::Refused(Refusal { status, retry_after, .. })
                 if *status == StatusCode::TOO_MANY_REQUESTS || status.is_server_error() =>

@@ -1,4 +1,4 @@
-//! Lists as JSON, taken as they arrive.
+//! Streaming decoder for JSON lists.
 
 use bytes::Bytes;
 use serde::Deserialize;
@@ -16,24 +16,23 @@ struct ListMeta {
     r#continue: Option<String>,
 }
 
-/// Takes a page apart, member by member and object by object, and keeps no more text than what is
-/// not whole yet.
+/// Decodes one page incrementally, and buffers only the text that is not yet parsed.
 pub(super) struct JsonDecoder {
     kind: Kind,
     page: Page,
     pub(super) text: Vec<u8>,
-    /// How much text there must be before it is worth another look.
+    /// Buffer length at which to try parsing again.
     pub(super) wanted: usize,
     place: Place,
-    /// Whether the list's own metadata was read, and with it where the next page begins.
+    /// Whether the list's metadata, and thus its continue token, has been read.
     told: bool,
     named: bool,
     listed: bool,
 }
 
-/// Where in the list the text goes on.
+/// The decoder's position in the list object.
 enum Place {
-    /// Before its opening brace.
+    /// Before the opening brace.
     Start,
     /// Before a member, a comma or the closing brace.
     Member,
@@ -43,7 +42,7 @@ enum Place {
     Value(String),
     /// Before an object, a comma or the closing bracket.
     Items,
-    /// After its closing brace.
+    /// After the closing brace.
     End,
 }
 
@@ -61,19 +60,19 @@ impl JsonDecoder {
         }
     }
 
-    /// Where the next page begins, once that was read; `Some(None)` on the last.
+    /// Returns the continue token once it is known. `Some(None)` marks the last page.
     pub(super) fn token(&self) -> Option<&Option<String>> {
         self.told.then_some(&self.page.token)
     }
 
-    /// Goes on as far as the text allows, and gives how much of it is done with.
+    /// Decodes all complete values in the buffer, and returns the number of bytes consumed.
     fn advance(&mut self) -> Result<usize, String> {
         fn broken(error: serde_json::Error) -> String {
             format!("the list is not as it should be: {error}")
         }
         let buffer = std::mem::take(&mut self.text);
-        // A number at the end may go on, and one that stops at its point or sign is an error to the
-        // parser; no list ends with one.
+        // Hold back a trailing number. It may continue in the next chunk, and the parser rejects
+        // one that ends in a sign or a decimal point. A complete list never ends in a number.
         let number = buffer
             .iter()
             .rev()
@@ -81,7 +80,7 @@ impl JsonDecoder {
             .count();
         let mut chunks = buffer[..buffer.len() - number].utf8_chunks();
         let text = chunks.next().map_or("", |chunk| chunk.valid());
-        // A character at the end may not be whole yet.
+        // Invalid UTF-8 is allowed only at the very end, where a character may be split.
         if chunks.next().is_some() {
             return Err(format!(
                 "the server sends something else than text after object {} of a page",
@@ -125,7 +124,7 @@ impl JsonDecoder {
                 }
                 (Place::Value(name), _) => {
                     let length = match name.as_str() {
-                        // An empty list of Go may be null.
+                        // Go encodes a nil slice as `null`.
                         "items" => first::<()>(rest).map(|value| {
                             self.listed |= value.is_some();
                             value.map(|((), length)| length)
@@ -209,7 +208,7 @@ impl Receiver for JsonDecoder {
                 MAX_OBJECT >> 20
             ));
         }
-        // Twice as much each time, so that a large object is not begun over and over.
+        // Wait for the buffer to double, to avoid quadratic work on a large object.
         self.wanted = self.text.len() + self.text.len().max(STEP);
         Ok(())
     }

@@ -1,4 +1,4 @@
-//! kubeadm's configuration, as the server has it.
+//! Reads kubeadm's configuration from the API server.
 
 use serde::Deserialize;
 
@@ -7,7 +7,7 @@ use super::dry_run::Sent;
 use super::{Reader, encode};
 use crate::cluster::kubeadm::{ConfigMap, NAME};
 
-/// Bytes of an answer with one ConfigMap.
+/// Maximum size in bytes of a response with one ConfigMap.
 const LARGEST: usize = 4 << 20;
 
 #[derive(Deserialize)]
@@ -16,13 +16,13 @@ struct ConfigMaps {
 }
 
 impl Reader {
-    /// Whether a path is answered, over the connection that is open.
+    /// Returns whether a GET request for `path` succeeds, without retries.
     pub async fn answers(&self, path: &str) -> bool {
         self.send(Sent::Get(path), Document::<serde::de::IgnoredAny>::default()).await.is_ok()
     }
 
-    /// `controlPlaneEndpoint`; empty where none is set, `None` where kubeadm did not make the
-    /// cluster, or it may not be read.
+    /// Returns kubeadm's `controlPlaneEndpoint`, or an empty string if it is unset. Returns `None`
+    /// if the cluster does not use kubeadm, or if the ConfigMap cannot be read.
     pub async fn control_plane_endpoint(&self) -> Option<String> {
         let selector = encode(&format!("metadata.name={NAME}"));
         let path = format!("/api/v1/namespaces/kube-system/configmaps?fieldSelector={selector}");

@@ -1,13 +1,17 @@
-//! Reading lists from a live API server, object by object as they arrive.
+//! Lists objects from a live API server, and decodes them as they stream in.
 //!
-//! Only GET requests are ever sent, and those of [`dry_run`], which the server does not store. A
-//! list enters a snapshot whole or not at all: what was cut,
-//! refused or not understood becomes [`NotRead`], never a shorter list.
+//! [`Reader`] handles pagination, retries and error responses. `decode` selects the `json` or
+//! `binary` (protobuf) decoder for a page, `ahead` decodes pages in the background, and `fault`
+//! decides which failures are retried.
 //!
-//! `resourceVersion=0` is not used, though it would spare the server: it lets the server answer
-//! from a cache of any age, and a budget or a pod that the cache does not have yet could make a
-//! drain look safe. Without it servers from
-//! 1.31 on answer from the same cache, but only once that has caught up with etcd (`k8s.io/apiserver/pkg/storage/cacher`).
+//! The reader sends only GET requests and the [`dry_run`] requests, which the server does not
+//! persist. A list enters the snapshot completely or not at all: a truncated, denied or malformed
+//! response becomes [`NotRead`], never a shorter list.
+//!
+//! Requests do not set `resourceVersion=0`, although it is cheaper for the server. It allows an
+//! arbitrarily stale cache, and a missing PDB or pod could make a drain look safe. Since 1.31 the
+//! server answers consistent reads from the same cache, once that has caught up with etcd
+//! (`k8s.io/apiserver/pkg/storage/cacher`).
 
 mod ahead;
 mod binary;
@@ -45,47 +49,49 @@ use super::progress::Progress;
 use super::protobuf::fields::STATUS;
 use super::snapshot::{NotRead, Reason, Scope, ServerVersion, Snapshot, Source};
 
-/// Objects per page. For each page an API server gathers all objects that are left
-/// (`k8s.io/apiserver/pkg/storage/cacher/store/store_btree.go`, ListPrefix): 150,000 pods take it
-/// twice as long in pages of 500, kubectl's own `--chunk-size`. Much larger ones take more memory
-/// here, and longer than `--request-timeout` on a slow line.
+/// Objects per page.
+///
+/// For each page the API server collects all remaining objects
+/// (`k8s.io/apiserver/pkg/storage/cacher/store/store_btree.go`, ListPrefix), so 150,000 pods take
+/// twice as long with kubectl's `--chunk-size` of 500. Much larger pages need more client memory,
+/// and can exceed `--request-timeout` on a slow connection.
 pub const PAGE_SIZE: usize = 2000;
 
-/// Lists that are read side by side: enough to hide the way to the server, too few for its priority
-/// and fairness rules to turn us away.
+/// Maximum number of concurrent lists: enough to hide latency, but too few to be throttled by API
+/// Priority and Fairness.
 const SIDE_BY_SIDE: usize = 6;
 
-/// How often one page is asked for again after a 429, a 5xx or a cut connection.
+/// Maximum number of retries per request after a 429, a 5xx or a dropped connection.
 const MAX_RETRIES: u32 = 4;
 
-/// How often a list begins anew because its continue token expired (after five minutes by default).
-/// A list that cannot be read in that time will not be the third time either.
+/// Maximum number of restarts of a list whose continue token expired (after five minutes by
+/// default). A list that is this slow is unlikely to succeed on further attempts.
 const MAX_RESTARTS: u32 = 3;
 
-/// Pages of one list: ten million objects, more than an API server holds. It ends a list that never
-/// ends.
+/// Maximum number of pages per list, as a guard against endless lists. It allows ten million
+/// objects, more than an API server can hold.
 const MAX_PAGES: u32 = 5000;
 
-/// Pages of one list that are decoded at once: as many as keep pace with a fast server.
+/// Number of pages of one list that are decoded concurrently, enough to keep up with a fast server.
 const AHEAD: usize = 2;
 
-/// Pages in a row without an object. The server may send some when a field selector leaves none of
-/// a page.
+/// Maximum number of consecutive empty pages. Some are normal, when a field selector filters out a
+/// whole page.
 const MAX_EMPTY_PAGES: u32 = 100;
 
-/// API groups that every cluster serves; where one is missing, something else answers in its place.
+/// API groups that every cluster serves. A 404 for one of them did not come from an API server.
 const REQUIRED_GROUPS: [&str; 3] = ["", "apps", "batch"];
 
-/// Why a list was not read.
+/// An error from listing one kind.
 #[derive(Debug)]
 pub enum ListError {
-    /// This list was not; others may be.
+    /// This list failed, but others may succeed.
     NotRead(NotRead),
-    /// Nothing can be read: the server was never reached.
+    /// The server was never reached, so no list can succeed.
     Connect(ConnectError),
 }
 
-/// Reads lists over a connection, and counts what that took.
+/// Reads lists over a connection, and collects request statistics.
 #[derive(Debug)]
 pub struct Reader {
     connection: Connection,
@@ -99,23 +105,23 @@ pub struct Reader {
     lists: Mutex<Vec<Asked>>,
 }
 
-/// What one list, or another document, took.
+/// Request statistics for one list or other resource.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Asked {
-    /// Path and query, without those of its pages.
+    /// Path and query, without pagination parameters.
     pub path: String,
-    /// Requests: one for each page, and for each that was sent again.
+    /// Number of requests, including retries.
     pub requests: u64,
-    /// Objects of whole lists.
+    /// Number of objects in lists that were read completely.
     pub objects: u64,
-    /// Bytes of the answers, unpacked.
+    /// Response size after decompression.
     pub bytes: u64,
-    /// Time that the requests took; others may have been under way at the same time.
+    /// Total duration of the requests. It may overlap with other lists.
     pub time: Duration,
 }
 
 impl Reader {
-    /// A reader over a connection. From `verbose` 1 on, each request is printed to stderr.
+    /// Creates a reader. If `verbose` is 1 or more, it logs each request to standard error.
     pub fn new(connection: Connection, verbose: u8) -> Self {
         Self {
             connection,
@@ -130,12 +136,12 @@ impl Reader {
         }
     }
 
-    /// How much is to be told of the requests: 0 nothing.
+    /// Returns the verbosity level. At 0, requests are not logged.
     pub fn verbose(&self) -> u8 {
         self.verbose
     }
 
-    /// What each list took so far, in the order in which they were asked for first.
+    /// Returns the statistics of each list, in order of first request.
     pub fn asked(&self) -> Vec<Asked> {
         self.account().clone()
     }
@@ -144,7 +150,7 @@ impl Reader {
         self.lists.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Adds to what the list of this path took.
+    /// Adds `took` to the statistics of the list at `path`.
     fn note(&self, path: &str, took: &Asked) {
         let path = without_page(path);
         let mut lists = self.account();
@@ -160,31 +166,29 @@ impl Reader {
         list.time += took.time;
     }
 
-    /// The connection.
     pub fn connection(&self) -> &Connection {
         &self.connection
     }
 
-    /// How many requests were sent.
+    /// Returns the total number of requests sent.
     pub fn requests(&self) -> u64 {
         self.requests.load(Ordering::Relaxed)
     }
 
-    /// How many bytes of answers were read, unpacked.
+    /// Returns the total response size after decompression.
     pub fn bytes(&self) -> u64 {
         self.bytes.load(Ordering::Relaxed)
     }
 
-    /// The API server's clock, from the `Date` of its first answer.
+    /// Returns the API server's time, from the `Date` header of its first response.
     pub fn observed_at(&self) -> Option<Timestamp> {
         self.date.get().copied()
     }
 
-    /// Begins a snapshot of the server: its version, and the first parts, as [`Reader::read`] reads
-    /// them.
+    /// Starts a snapshot: fetches the server version, and reads `first` as [`Reader::read`] does.
     ///
     /// # Errors
-    /// The server cannot be reached, or does not accept the credential.
+    /// Fails if the server is unreachable or rejects the credentials.
     pub async fn begin(&self, first: &[(Kind, Scope)]) -> Result<Snapshot, ConnectError> {
         let mut snapshot = Snapshot {
             source: Source::Live,
@@ -195,7 +199,8 @@ impl Reader {
         let _progress = self.progress(format!("asking {}", shown(&self.connection.server)));
         let (version, read) = tokio::join!(self.version(), self.gather(first, &mut snapshot));
         snapshot.server_version = version?;
-        // The server answers: what went wrong is the matter of single lists, and said of them.
+        // `/version` responded, so the server is reachable. Read again to record the failures per
+        // list instead of as a connection error.
         if read.is_err() {
             self.gather(first, &mut snapshot).await?;
         }
@@ -203,10 +208,10 @@ impl Reader {
         Ok(snapshot)
     }
 
-    /// The server's version; `None` where it may not be asked for.
+    /// Returns the server version, or `None` if access to `/version` is denied.
     ///
     /// # Errors
-    /// The server cannot be reached, or does not accept the credential.
+    /// Fails if the server is unreachable or rejects the credentials.
     pub async fn version(&self) -> Result<Option<ServerVersion>, ConnectError> {
         #[derive(Deserialize)]
         #[serde(rename_all = "camelCase")]
@@ -233,12 +238,12 @@ impl Reader {
         }
     }
 
-    /// Reads parts of kinds side by side into a snapshot, with what came of each. What it has is
-    /// not read again.
+    /// Reads the `wanted` scopes concurrently into a snapshot, and records the result of each.
+    /// Skips scopes that the snapshot already covers.
     ///
     /// # Errors
-    /// The server was never reached, or does not accept the credential. All other failures are in
-    /// the snapshot.
+    /// Fails if the server was never reached or rejects the credentials. All other failures are
+    /// recorded in the snapshot.
     pub async fn read(
         &self,
         wanted: &[(Kind, Scope)],
@@ -260,7 +265,7 @@ impl Reader {
             .filter(|(kind, scope)| !into.objects.covered(*kind, scope))
             .cloned()
             .collect();
-        // In the order asked for, so that of an object read twice always the same one stays.
+        // `buffered` keeps the request order, so the same copy of a duplicate object always wins.
         let mut lists =
             futures::stream::iter(wanted.iter().map(|part| self.part(part))).buffered(SIDE_BY_SIDE);
         let mut refused = None;
@@ -268,7 +273,7 @@ impl Reader {
             match outcome {
                 Ok(list) => into.objects.absorb(list),
                 Err(ListError::NotRead(missing)) => into.objects.cover(kind, scope, Err(missing)),
-                // The right to impersonate may hold for some lists and not for others.
+                // Impersonation may be allowed for some lists and denied for others.
                 Err(ListError::Connect(error @ ConnectError::Impersonation { .. })) => {
                     let reason = Reason::Failed(error.to_string());
                     into.objects.cover(kind, scope.clone(), Err(NotRead { kind, scope, reason }));
@@ -289,7 +294,7 @@ impl Reader {
         Ok(())
     }
 
-    /// Says what is read, unless each request is printed anyway.
+    /// Shows a status line, unless requests are being logged.
     fn progress(&self, what: String) -> Option<Progress> {
         (self.verbose == 0).then(|| Progress::new(what, self.began))
     }
@@ -301,11 +306,10 @@ impl Reader {
         (*kind, scope.clone(), self.list(*kind, scope, None).await)
     }
 
-    /// Reads one list, whole. Without a selector, the listings say that the part was read; with a
-    /// label selector they hold some of its objects, and claim nothing.
+    /// Reads all pages of one list. The result covers `scope` only if there is no label selector.
     ///
     /// # Errors
-    /// What was not read, and why; or that the server was never reached.
+    /// Fails if the list could not be read, or if the server was never reached.
     pub async fn list(
         &self,
         kind: Kind,
@@ -347,10 +351,12 @@ impl Reader {
         Err(ListError::NotRead(NotRead { kind, scope: scope.clone(), reason }))
     }
 
-    /// Whether a 404 means that there is nothing of a kind: only if the server lists its API
-    /// groups, and what the versions of this one have, and the kind is in none. (Servers before
-    /// 1.30 have no admission policies in `admissionregistration.k8s.io/v1`; one that knows budgets
-    /// as `policy/v1beta1` alone has budgets.)
+    /// Checks through API discovery that a 404 means "this cluster has no such objects".
+    ///
+    /// That holds only if discovery succeeds and no version of the group serves the kind. For
+    /// example, servers before 1.30 have no admission policies in
+    /// `admissionregistration.k8s.io/v1`. But a server with only `policy/v1beta1` may well have
+    /// PDBs, so that is an error.
     async fn absence(&self, kind: Kind, refusal: &Refusal) -> Result<(), String> {
         #[derive(Deserialize)]
         struct Groups {
@@ -418,7 +424,7 @@ impl Reader {
         Ok(())
     }
 
-    /// All pages of a list, from the start again when its continue token expires.
+    /// Fetches all pages of a list, and restarts it if the continue token expires.
     async fn pages(
         &self,
         kind: Kind,
@@ -439,7 +445,8 @@ impl Reader {
                 {
                     let page = match page.await {
                         Ok(Ok(page)) => page,
-                        // The page broke off unnoticed.
+                        // The truncation only showed during background decoding, so fetch the page
+                        // again.
                         Ok(Err(Fault::Cut(_))) => {
                             self.patiently(&path, || ListDecoder::new(kind)).await?
                         }
@@ -462,8 +469,8 @@ impl Reader {
                 let path = format!("{base}&continue={}", encode(&token));
                 let begun = match self.patiently(&path, || Ahead::new(kind)).await {
                     Ok(begun) => begun,
-                    // The server offers a token to go on with what is there now. Objects that moved
-                    // between the two moments could be missed, so we do not.
+                    // The 410 response offers a token to continue at a newer resource version. That
+                    // could miss objects that moved in between, so restart instead.
                     Err(fault) if fault.refused(StatusCode::GONE).is_some() => {
                         if restarts == MAX_RESTARTS {
                             let message = format!(
@@ -490,7 +497,7 @@ impl Reader {
         }
     }
 
-    /// One request, again where that may help.
+    /// Sends a GET request, and retries transient failures.
     async fn patiently<R: Receiver>(
         &self,
         path: &str,
@@ -510,7 +517,7 @@ impl Reader {
         }
     }
 
-    /// One request with its whole body, within the time limit.
+    /// Sends one request and reads the whole response, within the request timeout.
     async fn send<R: Receiver>(&self, sent: Sent<'_>, receiver: R) -> Result<R::Output, Fault> {
         let started = Instant::now();
         let mut seen = (None, 0);
@@ -586,7 +593,7 @@ impl Reader {
         receiver.finish()
     }
 
-    /// What an answer other than 2xx means.
+    /// Converts a non-2xx response into a fault.
     async fn refusal(
         &self,
         status: StatusCode,
@@ -622,7 +629,7 @@ impl Reader {
                 break;
             }
         }
-        // What asks for pods is refused as it asks to be answered.
+        // Pod requests accept protobuf, so their errors may be protobuf too.
         let genuine = match binary::whole::<Status>(&STATUS, &text) {
             Some((kind, answer)) => Some(Status { kind, ..answer }),
             None => serde_json::from_slice::<Status>(&text).ok(),
@@ -671,7 +678,8 @@ impl Reader {
         Fault::Refused(Refusal { status, message, genuine, named, budget, retry_after })
     }
 
-    /// That something other than an API server answers: fatal at first, a failed list later.
+    /// Returns the fault for a response that is not from an API server. It is fatal before the
+    /// first valid response, and fails only the current list afterwards.
     fn stranger(&self, message: String) -> Fault {
         if self.reached() {
             Fault::Garbage(message)
@@ -683,13 +691,13 @@ impl Reader {
         }
     }
 
-    /// Whether an API server has answered and accepted who we are.
+    /// Returns whether an API server has responded and accepted the credentials.
     fn reached(&self) -> bool {
         self.reached.load(Ordering::Relaxed)
     }
 }
 
-/// What the pages of a list held so far.
+/// The accumulated pages of one list.
 #[derive(Default)]
 struct Gathered {
     list: Listings,
@@ -711,7 +719,7 @@ impl Gathered {
     }
 }
 
-/// What the body is, without its parameters.
+/// Returns the `Content-Type` in lowercase, without parameters.
 fn media_type(headers: &HeaderMap) -> String {
     let media =
         headers.get(header::CONTENT_TYPE).and_then(|value| value.to_str().ok()).unwrap_or_default();
@@ -723,7 +731,7 @@ fn http_date(headers: &HeaderMap) -> Option<Timestamp> {
     jiff::fmt::rfc2822::parse(text).ok().map(|zoned| zoned.timestamp())
 }
 
-/// The last cause of an error.
+/// Returns the sanitized message of the innermost error.
 fn root_cause(error: &(dyn std::error::Error + 'static)) -> String {
     let last = std::iter::successors(Some(error), |error: &&(dyn std::error::Error + 'static)| {
         (*error).source()

@@ -1,4 +1,4 @@
-//! Paths and queries of lists.
+//! Builds the URLs of list requests.
 
 use std::borrow::Cow;
 use std::fmt::Write as _;
@@ -8,7 +8,7 @@ use crate::cluster::snapshot::Scope;
 
 use super::PAGE_SIZE;
 
-/// The path and query of the first page of a list.
+/// Returns the path and query for the first page of a list.
 pub(super) fn list_path(kind: Kind, scope: &Scope, selector: Option<&str>) -> String {
     let mut path = match scope {
         Scope::Namespace(namespace) => kind.path(Some(&encode(namespace))),
@@ -25,7 +25,7 @@ pub(super) fn list_path(kind: Kind, scope: &Scope, selector: Option<&str>) -> St
     path
 }
 
-/// A path without the part of its query that asks for one page.
+/// Removes the `limit` and `continue` parameters from a path.
 pub(super) fn without_page(path: &str) -> Cow<'_, str> {
     let Some((path, query)) = path.split_once('?') else {
         return Cow::Borrowed(path);
@@ -38,7 +38,7 @@ pub(super) fn without_page(path: &str) -> Cow<'_, str> {
     }
 }
 
-/// Text as a part of a path or a query.
+/// Percent-encodes a path segment or query value.
 pub(super) fn encode(text: &str) -> String {
     let mut encoded = String::with_capacity(text.len());
     for byte in text.bytes() {
@@ -48,6 +48,6 @@ pub(super) fn encode(text: &str) -> String {
             let _ = write!(encoded, "%{byte:02X}");
         }
     }
-    // A namespace cannot be a way up the path.
+    // Encode `.` and `..` too, so that a name cannot traverse the path.
     if encoded.bytes().all(|byte| byte == b'.') { encoded.replace('.', "%2E") } else { encoded }
 }

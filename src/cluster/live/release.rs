@@ -1,4 +1,4 @@
-//! The values that a Helm release was installed with, from the Secret in which helm keeps them
+//! Reads the user-supplied values of a Helm release from its release Secret
 //! (`helm.sh/helm/v3/pkg/storage/driver/secrets.go`, `util.go`).
 
 use std::collections::HashMap;
@@ -15,29 +15,28 @@ use super::{Fault, Reader, encode};
 use crate::cluster::connect::{ConnectError, shown};
 use crate::cluster::snapshot::Reason;
 
-/// Bytes of an answer with one Secret, which etcd keeps to 1.5 MB.
+/// Maximum size in bytes of a response with one Secret, which etcd limits to 1.5 MB.
 const LARGEST: usize = 4 << 20;
 
-/// Bytes of a release, unpacked.
+/// Maximum decompressed size of a release in bytes.
 const UNPACKED: u64 = 64 << 20;
 
-/// Why the values of a release are not known.
+/// An error from reading the values of a release.
 #[derive(Debug, thiserror::Error)]
 pub enum ReleaseError {
     /// The server was never reached.
     #[error(transparent)]
     Connect(#[from] ConnectError),
-    /// The role does not allow it.
+    /// RBAC forbids listing Secrets in this namespace.
     #[error("not allowed to list secrets in namespace {0}, where helm keeps them")]
     Forbidden(String),
-    /// There is no such release, or helm keeps it elsewhere.
+    /// The release does not exist, or Helm uses another storage driver.
     #[error("helm keeps no release {release} in the secrets of namespace {namespace}")]
     Missing {
-        /// Name of the release.
         release: String,
         namespace: String,
     },
-    /// The server or what it has is odd.
+    /// The request failed for another reason, or the Secret is malformed.
     #[error("{0}")]
     Odd(String),
 }
@@ -62,7 +61,7 @@ struct Labelled {
 }
 
 impl Secret {
-    /// The release's revision, by the label that helm gives it.
+    /// Returns the release revision from Helm's `version` label.
     fn revision(&self) -> u64 {
         self.metadata.labels.get("version").and_then(|text| text.parse().ok()).unwrap_or_default()
     }
@@ -73,19 +72,19 @@ struct Data {
     release: Option<String>,
 }
 
-/// What helm keeps of a release, as far as it matters here.
+/// The fields of a Helm release record that are needed here.
 #[derive(Deserialize)]
 struct Release {
-    /// The values given by the user; `null` where there were none.
+    /// The user-supplied values, or `null` if there were none.
     #[serde(default)]
     config: Value,
 }
 
 impl Reader {
-    /// The user's own values of a release that is deployed.
+    /// Returns the user-supplied values of the deployed revision of a release.
     ///
     /// # Errors
-    /// The Secret cannot be read, or there is none.
+    /// Fails if the release Secret is missing or unreadable.
     pub async fn release_values(
         &self,
         namespace: &str,
@@ -105,8 +104,8 @@ impl Reader {
                 });
             }
         };
-        // An upgrade that was cut short leaves several that are deployed, of which helm takes the last
-        // (`pkg/action/upgrade.go`, `pkg/storage/storage.go`).
+        // An interrupted upgrade can leave several revisions marked as deployed. Helm uses the
+        // latest (`pkg/action/upgrade.go`, `pkg/storage/storage.go`).
         let latest = secrets.items.into_iter().max_by_key(Secret::revision);
         let packed = latest.and_then(|secret| secret.data.release);
         let packed = packed.ok_or_else(|| ReleaseError::Missing {
@@ -117,12 +116,13 @@ impl Reader {
     }
 }
 
-/// JSON, packed by gzip, written in base64 by helm and once more by the API.
+/// Decodes a release and returns its values. The payload is gzipped JSON, base64-encoded once by
+/// Helm and again by the Secret API.
 fn unpacked(packed: &str) -> Result<Value, String> {
     let text = BASE64_STANDARD.decode(packed).map_err(|error| error.to_string())?;
     let bytes = BASE64_STANDARD.decode(text).map_err(|error| error.to_string())?;
     let mut json = Vec::new();
-    // Very old releases are not packed.
+    // Very old releases are not compressed.
     if bytes.starts_with(&[0x1f, 0x8b]) {
         let unpacking = GzDecoder::new(bytes.as_slice()).take(UNPACKED).read_to_end(&mut json);
         unpacking.map_err(|error| error.to_string())?;
