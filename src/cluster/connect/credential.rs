@@ -1,4 +1,4 @@
-//! How we show who we are, where that can expire while we read.
+//! Adds expiring credentials to requests, and renews them as needed.
 
 use std::sync::Arc;
 
@@ -12,17 +12,17 @@ use super::error::ConnectError;
 use super::exec::Plugin;
 use super::oidc::Login;
 
-/// Where credentials come from.
+/// A source of expiring credentials.
 #[derive(Clone)]
 pub(super) enum Source {
-    /// A command that prints them.
+    /// An exec credential plugin.
     Plugin(Arc<Plugin>),
-    /// An issuer that renews them.
+    /// An OpenID Connect issuer.
     Oidc(Arc<Login>),
 }
 
 impl Source {
-    /// Gets a credential that is valid now. It may take as long as the user takes to log in.
+    /// Obtains a valid credential in advance. This may wait for an interactive login.
     pub(super) async fn prepare(&self) -> Result<(), ConnectError> {
         match self {
             Self::Plugin(plugin) => plugin.credential().await.map(|_| ()),
@@ -30,7 +30,7 @@ impl Source {
         }
     }
 
-    /// A client that shows the credential with each request.
+    /// Wraps `client` so that each request carries a current credential.
     pub(super) fn layer(self, client: Client, namespace: String) -> Client {
         let send = tower::service_fn(move |request| {
             let (source, client) = (self.clone(), client.clone());

@@ -1,4 +1,4 @@
-//! Why there is no connection, and what to do about it.
+//! Connection errors and their hints.
 
 use std::fmt;
 use std::path::PathBuf;
@@ -8,40 +8,38 @@ use thiserror::Error;
 
 use super::Credential;
 
-/// How much of a message of a server or a plugin is shown, in characters.
+/// Maximum number of characters shown from a server's or plugin's message.
 pub(super) const SHOWN: usize = 400;
 
 /// Why a TLS handshake failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TlsFailure {
-    /// Nobody we trust vouches for the certificate.
+    /// The certificate is not signed by a trusted CA.
     UnknownAuthority,
-    /// The certificate is for another name.
+    /// The certificate does not match the server name.
     WrongName,
-    /// The certificate's time is over, or has not come, by this machine's clock.
+    /// The certificate is expired or not yet valid, by the local clock.
     Expired,
-    /// The other side does not speak TLS.
+    /// The peer does not speak TLS.
     NotTls,
-    /// The server did not accept our certificate, or misses one.
+    /// The server rejected the client certificate, or requires one.
     ClientCertificate,
-    /// Anything else.
     Other,
 }
 
 /// Why a server could not be reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unreachable {
-    /// Nothing listens there.
+    /// The connection was refused.
     Refused,
-    /// Its name does not resolve.
+    /// The host name does not resolve.
     Dns,
-    /// It does not answer in time.
+    /// The connection or request timed out.
     Timeout,
-    /// Anything else.
     Other,
 }
 
-/// A kind of entry of a kubeconfig.
+/// A type of named kubeconfig entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Entry {
     Context,
@@ -59,143 +57,95 @@ impl fmt::Display for Entry {
     }
 }
 
-/// Why there is no connection: what was tried, and what happened. Nothing was read.
+/// An error that prevents all access to the API server.
 #[derive(Clone, Debug, Error)]
 pub enum ConnectError {
-    /// No kubeconfig anywhere, and not in a pod.
+    /// No kubeconfig was found, and there is no in-cluster configuration.
     #[error("no kubeconfig: looked for {}; and this is not a pod with a service account", looked.join(", "))]
     NoKubeconfig {
-        /// The files that were looked for.
+        /// The paths that were tried.
         looked: Vec<String>,
     },
-    /// A kubeconfig is there but cannot be read.
+    /// A kubeconfig file cannot be read.
     #[error("cannot read the kubeconfig {}: {source}", path.display())]
-    ReadKubeconfig {
-        /// The file.
-        path: PathBuf,
-        /// Why.
-        source: Arc<std::io::Error>,
-    },
-    /// A kubeconfig does not parse.
+    ReadKubeconfig { path: PathBuf, source: Arc<std::io::Error> },
+    /// A kubeconfig file cannot be parsed.
     #[error("the kubeconfig {}{} is broken: {message}", path.display(), at(*.line))]
     BrokenKubeconfig {
-        /// The file.
         path: PathBuf,
-        /// Line and column, from 1.
+        /// 1-based line and column.
         line: Option<(u64, u64)>,
-        /// Why, without the text around it, which may be a secret.
+        /// The parser's message. It has no source excerpt, which could contain a secret.
         message: String,
     },
-    /// The kubeconfig names no current context, and no flag does.
+    /// Neither the kubeconfig nor a flag selects a context.
     #[error("the kubeconfig ({}) has no current context", files.join(", "))]
     NoCurrentContext {
         /// The files that were read.
         files: Vec<String>,
-        /// The contexts they have.
+        /// The available contexts.
         known: Vec<String>,
     },
-    /// A name that the kubeconfig does not have.
+    /// A context, cluster or user is not defined in the kubeconfig.
     #[error("the kubeconfig has no {what} named {name:?}{}", if *.asked { "" } else { ", though it refers to it" })]
     UnknownName {
-        /// What was named.
         what: Entry,
         name: String,
-        /// Names of that kind that exist.
+        /// The defined names of that entry type.
         known: Vec<String>,
-        /// Whether a flag named it, not the kubeconfig.
+        /// Whether the name came from a flag instead of the kubeconfig.
         asked: bool,
     },
-    /// Settings that make no sense, alone or together.
+    /// Invalid or conflicting settings.
     #[error("{0}")]
     Settings(String),
-    /// A certificate or a token that cannot be loaded.
+    /// A certificate, key or token cannot be loaded.
     #[error("cannot load {what}: {message}")]
-    Material {
-        what: &'static str,
-        /// Why.
-        message: String,
-    },
-    /// The command that should print the credential does not exist.
+    Material { what: &'static str, message: String },
+    /// The credential plugin was not found.
     #[error("the credential plugin {command:?}, which the kubeconfig names, was not found")]
     ExecMissing {
         command: String,
-        /// How to get it, as the kubeconfig says.
+        /// The kubeconfig's `installHint`.
         install: Option<String>,
     },
-    /// The command that should print the credential failed.
+    /// The credential plugin failed.
     #[error("the credential plugin {command:?} failed: {message}")]
-    ExecFailed {
-        command: String,
-        /// What it said.
-        message: String,
-    },
-    /// kubectl's preferences keep the command that should print the credential from running.
+    ExecFailed { command: String, message: String },
+    /// The kuberc policy forbids the credential plugin.
     #[error("kubectl's preferences {} forbid the credential plugin {command:?}, which the \
         kubeconfig names", file.display())]
     ExecForbidden {
         command: String,
-        /// The preferences.
+        /// The kuberc file.
         file: PathBuf,
     },
-    /// A login at an OpenID Connect issuer cannot be used.
+    /// The OIDC token is invalid or cannot be refreshed.
     #[error("cannot use the login of the kubeconfig (auth-provider oidc): {message}")]
-    Oidc {
-        /// What happened.
-        message: String,
-    },
-    /// The way through a proxy failed.
+    Oidc { message: String },
+    /// The connection through a proxy failed.
     #[error("cannot reach {server} through the proxy {proxy}: {message}")]
-    Proxy {
-        /// The API server.
-        server: String,
-        proxy: String,
-        /// What happened.
-        message: String,
-    },
-    /// The server was not reached.
+    Proxy { server: String, proxy: String, message: String },
+    /// The API server cannot be reached.
     #[error("cannot reach the API server {server}: {message}")]
-    Unreachable {
-        /// The API server.
-        server: String,
-        how: Unreachable,
-        /// What happened.
-        message: String,
-    },
+    Unreachable { server: String, how: Unreachable, message: String },
     /// The TLS handshake failed.
     #[error("no secure connection to the API server {server}: {message}")]
-    Tls {
-        /// The API server.
-        server: String,
-        how: TlsFailure,
-        /// What happened.
-        message: String,
-    },
-    /// The server does not accept the credential.
+    Tls { server: String, how: TlsFailure, message: String },
+    /// The server rejected the credentials with a 401.
     #[error("the API server {server} does not accept the credential (401): {message}")]
     Unauthorized {
-        /// The API server.
         server: String,
-        /// What was shown to it.
+        /// The authentication method that was used.
         credential: Credential,
-        /// What it said.
         message: String,
     },
-    /// The user may not act as the one named by `--as`.
+    /// The user may not impersonate the identity given with `--as`.
     #[error("the API server {server} refuses to impersonate (403): {message}")]
-    Impersonation {
-        /// The API server.
-        server: String,
-        /// What it said.
-        message: String,
-    },
-    /// Something answers that is not an API server.
+    Impersonation { server: String, message: String },
+    /// The endpoint responds, but is not a Kubernetes API server.
     #[error("{server} does not answer like a Kubernetes API server: {message}")]
-    NotKubernetes {
-        /// Where.
-        server: String,
-        /// What it said.
-        message: String,
-    },
+    NotKubernetes { server: String, message: String },
 }
 
 fn at(line: Option<(u64, u64)>) -> String {
@@ -203,7 +153,7 @@ fn at(line: Option<(u64, u64)>) -> String {
 }
 
 impl ConnectError {
-    /// What to do about it, where we know.
+    /// Returns advice on how to fix the error, if there is any.
     pub fn hint(&self) -> Option<String> {
         Some(match self {
             Self::NoKubeconfig { .. } => "set KUBECONFIG or give --kubeconfig FILE; or judge \
@@ -342,7 +292,7 @@ impl ConnectError {
     }
 }
 
-/// The names of a list, the first ten.
+/// Joins the first ten names with commas.
 fn list(names: &[String]) -> String {
     let mut text = names.iter().take(10).cloned().collect::<Vec<_>>().join(", ");
     if names.len() > 10 {
@@ -351,7 +301,8 @@ fn list(names: &[String]) -> String {
     text
 }
 
-/// The name that was probably meant: the nearest, if no more than a third of it differs.
+/// Returns the closest name for a "did you mean" hint. Its edit distance must be at most a third of
+/// the length of `name`, and at most four.
 pub fn closest<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     known
         .map(|candidate| (distance(name, candidate), candidate))
@@ -360,7 +311,7 @@ pub fn closest<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<&
         .map(|(_, candidate)| candidate)
 }
 
-/// How many characters to insert, remove or replace to make one from the other.
+/// Returns the Levenshtein distance.
 fn distance(a: &str, b: &str) -> usize {
     let b: Vec<char> = b.chars().collect();
     let mut row: Vec<usize> = (0..=b.len()).collect();
@@ -375,7 +326,7 @@ fn distance(a: &str, b: &str) -> usize {
     row[b.len()]
 }
 
-/// Text of a server or a plugin on one line, cut to a length that a person reads.
+/// Collapses untrusted text onto one line without control characters, and truncates it.
 pub(crate) fn shown(text: &str) -> String {
     let mut words =
         text.split(|c: char| c.is_whitespace() || c.is_control()).filter(|word| !word.is_empty());
@@ -390,7 +341,7 @@ pub(crate) fn shown(text: &str) -> String {
     }
 }
 
-/// A URL without its user and password.
+/// Removes the user name and password from a URL.
 pub(super) fn without_password(url: &str) -> String {
     match url.split_once("://") {
         Some((scheme, rest)) => {

@@ -1,7 +1,7 @@
-//! Credentials that a command prints (`k8s.io/client-go/plugin/pkg/client/auth/exec/exec.go`).
+//! Exec credential plugins (`k8s.io/client-go/plugin/pkg/client/auth/exec/exec.go`).
 //!
-//! kube's own way hides what a plugin says under `interactiveMode: Never`, lets it ask where nobody
-//! can answer, and runs it for each thing that is built from a configuration.
+//! kube's implementation is not used. It hides a plugin's stderr under `interactiveMode: Never`,
+//! lets it prompt without a terminal, and runs it again for each layer built from a configuration.
 
 use std::io::IsTerminal;
 use std::process::{Command, Stdio};
@@ -19,30 +19,29 @@ use serde_json::{Value, json};
 
 use super::error::{ConnectError, shown};
 
-/// Every plugin that ran, so that a watch, which connects again and again, does not log in each
-/// time.
+/// Process-wide cache of plugins, so that a watch does not log in again on each reconnect.
 static KNOWN: Mutex<Vec<(Value, Arc<Plugin>)>> = Mutex::new(Vec::new());
 
-/// A credential plugin, and what it printed last.
+/// A credential plugin and its cached credential.
 pub(super) struct Plugin {
     config: ExecConfig,
-    /// What it is told of the cluster.
+    /// Cluster details for the plugin, if `provideClusterInfo` is set.
     cluster: Option<ExecAuthCluster>,
-    /// Whether it may neither ask nor say anything, as while words are completed.
+    /// Whether the plugin must not prompt or print, as during shell completion.
     quiet: bool,
     printed: Mutex<Option<Arc<Printed>>>,
-    /// Held while it runs: it may ask the user, and must do so once.
+    /// Held while the plugin runs, so that concurrent requests prompt the user only once.
     running: Mutex<()>,
 }
 
-/// A credential that a plugin printed.
+/// A credential returned by a plugin.
 pub(super) struct Printed {
     pub(super) token: Option<String>,
     certificate: Option<Arc<CertifiedKey>>,
     expires: Option<Timestamp>,
 }
 
-/// What a plugin prints.
+/// The plugin's output.
 #[derive(Deserialize)]
 struct ExecCredential {
     status: Option<Status>,
@@ -71,7 +70,7 @@ impl std::fmt::Debug for Plugin {
 }
 
 impl Plugin {
-    /// The plugin of a kubeconfig's user, with what it printed before in this process.
+    /// Returns the cached plugin for this configuration, or creates it.
     pub(super) fn of(
         config: ExecConfig,
         cluster: Option<ExecAuthCluster>,
@@ -93,7 +92,7 @@ impl Plugin {
         plugin
     }
 
-    /// What it printed, or prints now where that has expired.
+    /// Returns the cached credential, or runs the plugin if it is missing or expired.
     pub(super) async fn credential(self: &Arc<Self>) -> Result<Arc<Printed>, ConnectError> {
         if let Some(printed) = self.valid() {
             return Ok(printed);
@@ -118,8 +117,8 @@ impl Plugin {
         Ok(printed)
     }
 
-    /// Forgets a credential that the server did not accept, so that the next request asks for a new
-    /// one.
+    /// Discards a credential that the server rejected, so that the next request runs the plugin
+    /// again.
     pub(super) fn refused(&self, printed: &Arc<Printed>) {
         let mut last = lock(&self.printed);
         if last.as_ref().is_some_and(|last| Arc::ptr_eq(last, printed)) {
@@ -134,7 +133,7 @@ impl Plugin {
         }
     }
 
-    /// Whether it may ask the user.
+    /// Returns whether the plugin may prompt the user. Fails if it must prompt and cannot.
     fn interactive(&self) -> Result<bool, ConnectError> {
         let terminal = !self.quiet && std::io::stdin().is_terminal();
         match self.config.interactive_mode {
@@ -163,7 +162,7 @@ impl Plugin {
             )
             .env("KUBERNETES_EXEC_INFO", asked.to_string())
             .stdin(if interactive { Stdio::inherit() } else { Stdio::null() })
-            // It may say where to log in.
+            // Pass stderr through, because plugins print login instructions there.
             .stderr(if self.quiet { Stdio::null() } else { Stdio::inherit() })
             .output()
             .map_err(|error| match error.kind() {
@@ -176,7 +175,7 @@ impl Plugin {
         if !output.status.success() {
             return Err(self.failed(&output.status.to_string()));
         }
-        // Never what it printed, which may be a credential.
+        // Keep the output out of the error, because it may contain a credential.
         let credential: ExecCredential = serde_saphyr::from_slice(&output.stdout)
             .map_err(|_| self.failed("it did not print an ExecCredential"))?;
         let status = credential.status.unwrap_or_default();

@@ -1,6 +1,7 @@
-//! One kubeconfig file (`k8s.io/client-go/tools/clientcmd/{loader,config}.go`).
+//! Reads and writes one kubeconfig file (`k8s.io/client-go/tools/clientcmd/{loader,config}.go`).
 //!
-//! kube's own type wants a cluster in every context: a single odd entry would break the whole file.
+//! kube's `Kubeconfig` type requires a cluster in every context, so one incomplete context would
+//! make the whole file unusable.
 
 use std::collections::BTreeMap;
 use std::fs::{self, OpenOptions};
@@ -16,7 +17,7 @@ use super::error::{ConnectError, shown};
 use super::kubeconfig::KubeconfigNames;
 use super::oidc::Settings;
 
-/// What a file says. What we do not know is kept, so that it can be written again.
+/// The contents of a kubeconfig file. Unknown fields are preserved for writing it back.
 #[derive(Clone, Default, Deserialize, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub(super) struct File {
@@ -32,7 +33,6 @@ pub(super) struct File {
     other: BTreeMap<String, Value>,
 }
 
-/// A context and its name.
 #[derive(Clone, Deserialize, Serialize)]
 pub(super) struct NamedContext {
     pub(super) name: String,
@@ -40,7 +40,7 @@ pub(super) struct NamedContext {
     pub(super) context: Option<Context>,
 }
 
-/// Which cluster, and as whom.
+/// A kubeconfig context. Unlike in kube, both names are optional.
 #[derive(Clone, Default, Deserialize, Serialize)]
 pub(super) struct Context {
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -52,7 +52,7 @@ pub(super) struct Context {
 }
 
 impl File {
-    /// Adds what another file has, except what is there already.
+    /// Merges another file into this one. Existing entries win.
     pub(super) fn add(&mut self, other: Self) {
         self.current_context =
             self.current_context.take().or(other.current_context).filter(|name| !name.is_empty());
@@ -72,7 +72,7 @@ impl File {
         }
     }
 
-    /// Makes paths in the file relative to where it is.
+    /// Resolves relative paths against `folder`, the directory of the file.
     pub(super) fn resolve_paths(&mut self, folder: &Path) {
         let resolve = |path: &mut Option<String>| {
             if let Some(path) = path.as_mut().filter(|path| !path.is_empty()) {
@@ -87,7 +87,7 @@ impl File {
             resolve(&mut user.client_certificate);
             resolve(&mut user.client_key);
             resolve(&mut user.token_file);
-            // A name alone is looked for on PATH.
+            // A command without a path separator is looked up in PATH.
             if let Some(exec) = &mut user.exec
                 && exec
                     .command
@@ -113,7 +113,7 @@ fn append<T>(all: &mut Option<Vec<T>>, more: Option<Vec<T>>, name: impl Fn(&T) -
     }
 }
 
-/// Reads a file as it is.
+/// Parses a kubeconfig file without resolving its paths.
 pub(super) fn read(path: &Path) -> Result<File, ConnectError> {
     let broken = |line, message: String| ConnectError::BrokenKubeconfig {
         path: path.to_owned(),
@@ -134,7 +134,7 @@ pub(super) fn read(path: &Path) -> Result<File, ConnectError> {
     Ok(file)
 }
 
-/// Text in UTF-8, or in UTF-16 as Windows PowerShell writes it.
+/// Decodes UTF-8, or the UTF-16 that Windows PowerShell writes.
 fn text(bytes: Vec<u8>) -> Option<String> {
     let units = |unit: fn([u8; 2]) -> u16| {
         bytes[2..].as_chunks().0.iter().copied().map(unit).collect::<Vec<u16>>()
@@ -147,8 +147,8 @@ fn text(bytes: Vec<u8>) -> Option<String> {
     }
 }
 
-/// Writes renewed tokens into the file that has the user, as kubectl does (`clientcmd/config.go`,
-/// Persist and ModifyConfig).
+/// Writes refreshed OIDC tokens to the file that defines the user, as kubectl does
+/// (`clientcmd/config.go`, Persist and ModifyConfig).
 pub(super) fn keep_login(path: &Path, user: &str, settings: &Settings) -> io::Result<()> {
     let _lock = Lock::new(path)?;
     let mut file = read(path).map_err(io::Error::other)?;
@@ -156,14 +156,14 @@ pub(super) fn keep_login(path: &Path, user: &str, settings: &Settings) -> io::Re
         return Ok(());
     };
     provider.config.clone_from(settings);
-    // By way of a value, which sorts the fields.
+    // Converting to a `Value` first sorts the keys.
     let value = serde_json::to_value(&file)?;
     let text = serde_saphyr::to_string(&value).map_err(io::Error::other)?;
-    // In place: the file keeps its owner, and may be a link or a mount.
+    // Write in place, to keep the file's owner and to support symlinks and bind mounts.
     fs::write(path, text)
 }
 
-/// The lock that kubectl takes before it changes a kubeconfig: a file beside it.
+/// The `<kubeconfig>.lock` file that kubectl creates while it modifies a kubeconfig.
 struct Lock(PathBuf);
 
 impl Lock {
@@ -188,7 +188,7 @@ impl Lock {
 
 impl Drop for Lock {
     fn drop(&mut self) {
-        // Nobody is helped by an error here.
+        // `drop` cannot report an error.
         let _ = fs::remove_file(&self.0);
     }
 }

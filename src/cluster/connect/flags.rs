@@ -1,4 +1,4 @@
-//! kubectl's own flags that say which cluster is meant, and as whom.
+//! kubectl's connection flags, which select the cluster and the user.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -7,8 +7,8 @@ use clap::{ArgAction, Args};
 
 use crate::text::shell::shell_quote;
 
-/// The value of `--request-timeout`: how long one request may take with its whole body; `None` is
-/// for ever.
+/// The value of `--request-timeout`: the limit for one request, including its response body. `None`
+/// means no limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RequestTimeout(pub Option<Duration>);
 
@@ -124,12 +124,10 @@ pub struct ConnectionFlags {
 }
 
 impl ConnectionFlags {
-    /// The given flags that say which cluster and who, as words for a shell, quoted where they need
-    /// it.
+    /// Returns the connection flags that were given, as shell-quoted words.
     ///
-    /// A command line that we print begins with `kubectl` and these, so that it reaches the same
-    /// cluster as the same user. A token or a password is a secret: `"$TOKEN"` and `"$PASSWORD"`
-    /// stand for them.
+    /// Suggested kubectl commands include them, so that they reach the same cluster as the same
+    /// user. Secrets are replaced with `"$TOKEN"` and `"$PASSWORD"`.
     pub fn repeat(&self) -> Vec<String> {
         let mut words = Vec::new();
         let mut add = |flag: &str, value: &str| {
@@ -191,7 +189,7 @@ impl ConnectionFlags {
     }
 }
 
-/// Reads a duration as kubectl does: a bare number of seconds, or Go's syntax; zero means no limit
+/// Parses a timeout as kubectl does: a number of seconds or a Go duration. Zero means no limit
 /// (`k8s.io/client-go/tools/clientcmd/helpers.go`).
 fn request_timeout(text: &str) -> Result<RequestTimeout, String> {
     let duration = match text.parse::<u64>() {
@@ -203,8 +201,8 @@ fn request_timeout(text: &str) -> Result<RequestTimeout, String> {
     Ok(RequestTimeout(Some(duration).filter(|duration| !duration.is_zero())))
 }
 
-/// A duration in Go's syntax, such as `1m30s` or `1.5h`; `None` where it is not one, or negative,
-/// or too long.
+/// Parses a Go duration such as `1m30s` or `1.5h`. Returns `None` if it is invalid, negative or
+/// overflows.
 pub fn go_duration(text: &str) -> Option<Duration> {
     let mut rest = text.strip_prefix('+').unwrap_or(text);
     if rest == "0" {

@@ -1,4 +1,4 @@
-//! What flags, kubeconfig files and the environment come to
+//! Resolves flags, kubeconfig files and the environment into one cluster and user
 //! (`k8s.io/client-go/tools/clientcmd/{loader,client_config}.go`).
 
 use std::collections::HashMap;
@@ -12,16 +12,16 @@ use super::Environment;
 use super::error::{ConnectError, Entry, without_password};
 use super::file::{Context, File, read};
 
-/// What flags, kubeconfig and environment come to.
+/// The effective connection settings.
 pub(super) struct Resolved {
     pub(super) context: Option<String>,
     pub(super) cluster: Cluster,
     pub(super) user: AuthInfo,
-    /// The kubeconfig that has the user, and the user's name in it.
+    /// The kubeconfig file that defines the user, and the user's name in it.
     pub(super) origin: Option<(PathBuf, String)>,
 }
 
-/// The names in the kubeconfig files.
+/// The names of all contexts, clusters and users in the kubeconfig files.
 #[derive(Clone, Debug, Default)]
 pub struct KubeconfigNames {
     pub contexts: Vec<String>,
@@ -30,22 +30,22 @@ pub struct KubeconfigNames {
 }
 
 impl KubeconfigNames {
-    /// Reads the files that are meant by flags and environment.
+    /// Reads the kubeconfig files that the flags and the environment select.
     ///
     /// # Errors
-    /// A file that cannot be read.
+    /// Fails if a file cannot be read or parsed.
     pub fn read(flags: &ConnectionFlags, environment: &Environment) -> Result<Self, ConnectError> {
         Ok(load(flags, environment)?.merged.names())
     }
 }
 
-/// What was found where kubeconfig files are looked for.
+/// The merged kubeconfig files.
 #[derive(Default)]
 struct Files {
     merged: File,
-    /// Each path, and whether a file was there.
+    /// Each path that was tried, and whether it existed.
     looked: Vec<(PathBuf, bool)>,
-    /// The file that each user is from.
+    /// The file that defines each user.
     users: Vec<(String, PathBuf)>,
 }
 
@@ -68,8 +68,8 @@ fn load(flags: &ConnectionFlags, environment: &Environment) -> Result<Files, Con
                 found.merged.add(file);
                 found.looked.push((path, true));
             }
-            // kubectl passes over files of the list that are not there, and insists on the one that
-            // it was told.
+            // kubectl ignores missing files in `KUBECONFIG`, but requires the one in
+            // `--kubeconfig`.
             Err(ConnectError::ReadKubeconfig { source, .. })
                 if flags.kubeconfig.is_none() && source.kind() == std::io::ErrorKind::NotFound =>
             {
@@ -81,7 +81,8 @@ fn load(flags: &ConnectionFlags, environment: &Environment) -> Result<Files, Con
     Ok(found)
 }
 
-/// Where nothing names a server, a pod's own service account (`k8s.io/client-go/rest/config.go`).
+/// Returns the in-cluster configuration of a pod's service account. It is the fallback if no server
+/// is configured (`k8s.io/client-go/rest/config.go`).
 fn in_cluster(environment: &Environment) -> Option<(Cluster, AuthInfo)> {
     let (host, port) = (environment.service_host.as_ref()?, environment.service_port.as_ref()?);
     let token = environment.service_account.join("token");
@@ -170,7 +171,7 @@ pub(super) fn resolve(
             asked: true,
         });
     }
-    // A user that a context names and no file has is no credential, as in client-go.
+    // As in client-go, a context that names an undefined user has no credentials.
     let (mut cluster, mut user) = (cluster.unwrap_or_default(), user.unwrap_or_default());
 
     let server = given(&flags.server);
@@ -201,7 +202,7 @@ pub(super) fn resolve(
         };
     }
 
-    // From here on, the flags override, as in getCluster and getAuthInfo.
+    // Apply the flag overrides, as client-go's getCluster and getAuthInfo do.
     if flags.tls_server_name.is_some() || server.is_some() {
         cluster.tls_server_name = given(&flags.tls_server_name);
     }
@@ -233,7 +234,7 @@ pub(super) fn resolve(
     }
 
     if let Some(token) = given(&flags.token) {
-        // As in client-go, a token beats what else would make one.
+        // As in client-go, `--token` overrides other sources of an Authorization header.
         (user.username, user.password, user.token_file, user.exec, user.auth_provider) =
             (None, None, None, None, None);
         set_token(&mut user, &token);
@@ -268,13 +269,13 @@ pub(super) fn resolve(
                 "the API server's URL must begin with https://, not {scheme}://"
             )));
         }
-        // `k8s.io/client-go/rest/url_utils.go`
+        // Without a scheme, any TLS setting implies https (`k8s.io/client-go/rest/url_utils.go`).
         None if has_authority || insecure || has_certificate => format!("https://{server}"),
         None => format!("http://{server}"),
     };
     check_address(&server)?;
     if server.starts_with("http://") {
-        // As kubectl, which sends no credential in the clear.
+        // Like kubectl, never send credentials over plain HTTP.
         user = AuthInfo {
             impersonate: user.impersonate,
             impersonate_uid: user.impersonate_uid,
@@ -296,7 +297,7 @@ pub(super) fn resolve(
     })
 }
 
-/// Whom to act as. A flag takes the place of its own field alone, as in `merge`
+/// Applies the impersonation flags. Each flag overrides only its own field, as in `merge`
 /// (`clientcmd/merge.go`).
 fn impersonate(user: &mut AuthInfo, flags: &ConnectionFlags) -> Result<(), ConnectError> {
     let or = |flag: &Option<String>, field: &mut Option<String>| {
@@ -325,7 +326,7 @@ fn impersonate(user: &mut AuthInfo, flags: &ConnectionFlags) -> Result<(), Conne
     Ok(())
 }
 
-/// Makes sure that an address means what it says: of a port that is none, http would make the
+/// Validates the server URL. The `http` crate would silently replace an out-of-range port with the
 /// default one.
 fn check_address(server: &str) -> Result<(), ConnectError> {
     let invalid = |why: String| {
@@ -350,7 +351,7 @@ fn check_address(server: &str) -> Result<(), ConnectError> {
     }
 }
 
-/// The bearer token of a user, if it is written there.
+/// Returns the user's inline bearer token.
 pub(super) fn token(user: &AuthInfo) -> Option<String> {
     let fields = serde_json::to_value(user).ok()?;
     fields["token"].as_str().map(str::to_owned)
@@ -362,8 +363,8 @@ fn set_token(user: &mut AuthInfo, token: &str) {
         .token;
 }
 
-/// Chooses between a token that is written there and one in a file, and makes sure that it can be
-/// sent. The file comes first; the other one is for where it cannot be used
+/// Selects the bearer token, and checks that it is a valid header value. A token file takes
+/// precedence, and the inline token is the fallback if the file is unusable
 /// (`k8s.io/client-go/transport/round_trippers.go`, bearerAuthRoundTripper).
 fn check_token(user: &mut AuthInfo) -> Result<(), ConnectError> {
     let material = |message: String| ConnectError::Material { what: "the token", message };
@@ -379,7 +380,7 @@ fn check_token(user: &mut AuthInfo) -> Result<(), ConnectError> {
             false => Ok(text),
         });
         match text {
-            // client-go drops the line break at its end, kube sends the file as it is.
+            // client-go trims the trailing newline, but kube would send the file unchanged.
             Ok(text) if text.trim().len() < text.len() => {
                 set_token(user, text.trim());
                 written = Some(text.trim().to_owned());
@@ -393,7 +394,7 @@ fn check_token(user: &mut AuthInfo) -> Result<(), ConnectError> {
         }
     }
     match written {
-        // kube would panic.
+        // kube panics on a token that is not a valid header value.
         Some(token) if http::HeaderValue::try_from(&token).is_err() => Err(material(
             "it holds a line break or another character that cannot be sent".to_owned(),
         )),

@@ -1,5 +1,5 @@
-//! kubectl's preferences, `~/.kube/kuberc`, as far as they change a drain or how to reach the
-//! cluster (`k8s.io/kubectl/pkg/kuberc/{kuberc,marshal}.go`).
+//! The parts of kubectl's preferences file, `~/.kube/kuberc`, that affect a drain or the connection
+//! (`k8s.io/kubectl/pkg/kuberc/{kuberc,marshal}.go`).
 
 use std::path::{Path, PathBuf};
 
@@ -9,10 +9,10 @@ use serde_json::Value;
 use super::Environment;
 use super::error::{ConnectError, shown};
 
-/// What a preferences file says.
+/// The contents of a kuberc file.
 #[derive(Clone, Debug, Default)]
 pub struct Preferences {
-    /// The file; empty where there is none.
+    /// The file's path. Empty if there is no file.
     pub file: PathBuf,
     settings: Settings,
 }
@@ -20,7 +20,7 @@ pub struct Preferences {
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 struct Settings {
-    // `v1alpha1` has other names for the same.
+    // The aliases are the field names in `v1alpha1`.
     #[serde(alias = "overrides")]
     defaults: Vec<CommandDefaults>,
     credential_plugin_policy: String,
@@ -47,10 +47,11 @@ struct Allowed {
 }
 
 impl Preferences {
-    /// Reads the file that a flag, `KUBERC` or the home directory names.
+    /// Reads the file from `--kuberc`, `KUBERC` or `~/.kube/kuberc`, in that order.
     ///
     /// # Errors
-    /// A file that was named and cannot be used. Of the usual one kubectl only warns.
+    /// Fails if an explicitly named file is unusable. A broken default file is ignored, since
+    /// kubectl only warns about it.
     pub fn read(flag: Option<&Path>, environment: &Environment) -> Result<Self, ConnectError> {
         let variable = environment.kuberc.as_deref();
         let off = match variable.is_some_and(|value| value == "off") {
@@ -81,7 +82,7 @@ impl Preferences {
         }
     }
 
-    /// The defaults of `kubectl drain`'s flags, by name.
+    /// Returns the configured defaults for `kubectl drain` as flag name and value.
     pub fn drain_defaults(&self) -> impl Iterator<Item = (&str, &str)> {
         let drain =
             self.settings.defaults.iter().filter(|defaults| defaults.command.trim() == "drain");
@@ -90,8 +91,8 @@ impl Preferences {
             .map(|option| (option.name.as_str(), option.default.as_str()))
     }
 
-    /// Whether a credential plugin may run (`client-go/plugin/pkg/client/auth/exec/exec.go`,
-    /// checkAllowlistLocked).
+    /// Fails if the preferences forbid running this credential plugin
+    /// (`client-go/plugin/pkg/client/auth/exec/exec.go`, checkAllowlistLocked).
     pub(super) fn allow(&self, command: &str) -> Result<(), ConnectError> {
         let policy = self.settings.credential_plugin_policy.as_str();
         let list = self.settings.credential_plugin_allowlist.as_deref();
@@ -104,7 +105,7 @@ impl Preferences {
                         || (found.is_some() && which::which(&allowed.command).ok() == found)
                 })
             }
-            // What makes no sense allows nothing.
+            // `DenyAll` and invalid policies allow no plugin.
             _ => false,
         };
         match allowed {
@@ -117,7 +118,7 @@ impl Preferences {
     }
 }
 
-/// The first document that is a preference; none of a file without documents.
+/// Parses the first `Preference` document. An empty file yields the defaults.
 fn settings(file: &Path) -> Result<Settings, String> {
     let text = std::fs::read_to_string(file).map_err(|error| error.to_string())?;
     let documents: Vec<Value> =

@@ -1,5 +1,11 @@
-//! From kubectl's flags and kubeconfig to a client, resolved as kubectl does
-//! (`k8s.io/client-go/tools/clientcmd/client_config.go`), with errors that say what to do.
+//! Builds a client from kubectl's flags and the kubeconfig, by the same rules as kubectl
+//! (`k8s.io/client-go/tools/clientcmd/client_config.go`).
+//!
+//! `kubeconfig` merges the files parsed by `file`, and applies [`flags`]. `transport` builds the
+//! HTTP client from `tls` and `proxy`. `credential` adds expiring credentials from `exec` plugins
+//! or `oidc`. These modules replace the parts of kube that differ from client-go, because the
+//! plugin must reach the same cluster as kubectl, as the same user. Most [`ConnectError`]s have a
+//! hint.
 
 mod credential;
 mod error;
@@ -38,11 +44,10 @@ use crate::cluster::connect::flags::ConnectionFlags;
 use self::oidc::Login;
 use self::proxy::environment_proxy;
 
-/// How long a connection may take to come up where `--request-timeout` does not end it earlier, as
-/// in client-go.
+/// client-go's connect timeout. A shorter `--request-timeout` overrides it.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The part of the process environment that decides which cluster is meant.
+/// The parts of the process environment that affect the connection.
 #[derive(Clone, Debug, Default)]
 pub struct Environment {
     /// `KUBECONFIG`: a list of files.
@@ -53,7 +58,7 @@ pub struct Environment {
     pub service_host: Option<String>,
     /// `KUBERNETES_SERVICE_PORT`, set in a pod.
     pub service_port: Option<String>,
-    /// Where a pod finds its token and the certificate authority.
+    /// The directory with a pod's service account token and CA certificate.
     pub service_account: PathBuf,
     /// `HTTPS_PROXY` or `https_proxy`.
     pub https_proxy: Option<String>,
@@ -61,17 +66,17 @@ pub struct Environment {
     pub http_proxy: Option<String>,
     /// `NO_PROXY` or `no_proxy`.
     pub no_proxy: Option<String>,
-    /// `KUBERC`: kubectl's preferences.
+    /// `KUBERC`: the path to kubectl's preferences.
     pub kuberc: Option<OsString>,
-    /// `KUBECTL_KUBERC=false`: kubectl heeds no preferences
+    /// Whether `KUBECTL_KUBERC=false` disables the preferences
     /// (`k8s.io/kubectl/pkg/cmd/util/helpers.go`, FeatureGate).
     pub kuberc_disabled: bool,
-    /// Whether nobody is there to be asked or told anything, as while words are completed.
+    /// Whether credential plugins must not prompt or print, as during shell completion.
     pub quiet: bool,
 }
 
 impl Environment {
-    /// Of this process.
+    /// Reads the environment of the current process.
     pub fn of_process() -> Self {
         let text = |name: &str| std::env::var(name).ok().filter(|value| !value.is_empty());
         let either = |upper: &str| text(upper).or_else(|| text(&upper.to_ascii_lowercase()));
@@ -92,39 +97,38 @@ impl Environment {
     }
 }
 
-/// How we show who we are, as far as a hint about a refused credential needs it.
+/// The authentication method, with enough detail for a hint after a 401.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Credential {
-    /// Not at all.
+    /// No credentials.
     None,
-    /// By a bearer token.
+    /// A bearer token.
     Token,
-    /// By a bearer token in a file.
+    /// A bearer token read from this file.
     TokenFile(String),
-    /// By a client certificate.
+    /// A client certificate.
     Certificate,
-    /// By what a command prints.
+    /// An exec credential plugin with this command.
     Exec(String),
-    /// By an `auth-provider` of the kubeconfig.
+    /// A kubeconfig `auth-provider` with this name.
     Provider(String),
-    /// By user name and password.
+    /// Basic authentication.
     Password,
 }
 
-/// A way to an API server.
+/// A configured client for one API server.
 #[derive(Clone)]
 pub struct Connection {
-    /// The client; it sends what it is given, once, with no time limit of its own.
+    /// The HTTP client. It has no retries and no request timeout of its own.
     pub client: Client,
     /// Name of the kubeconfig context; `None` in a pod or with `--server` alone.
     pub context: Option<String>,
     /// URL of the API server, without a password.
     pub server: String,
-    /// How long one request may take with its body; `None` is for ever.
+    /// Timeout for one request, including its response body. `None` means no limit.
     pub timeout: Option<Duration>,
-    /// How we show who we are.
     pub credential: Credential,
-    /// URL of the proxy on the way, without a password.
+    /// URL of the proxy, without a password.
     pub proxy: Option<String>,
 }
 
@@ -139,13 +143,13 @@ impl fmt::Debug for Connection {
 }
 
 impl Connection {
-    /// Finds the cluster, builds a client for it, and gets a credential where that can expire: a
-    /// plugin runs, or an issuer renews the login. To the API server nothing is sent yet.
+    /// Resolves the configuration and builds a client. Runs the credential plugin or refreshes the
+    /// OIDC token if needed, but sends nothing to the API server.
     ///
-    /// To be called inside a tokio runtime.
+    /// Must be called inside a tokio runtime.
     ///
     /// # Errors
-    /// Everything that keeps kubectl from its first request: see [`ConnectError`].
+    /// Fails if kubectl would fail before its first request. See [`ConnectError`].
     pub async fn open(
         flags: &ConnectionFlags,
         environment: &Environment,
@@ -165,8 +169,8 @@ impl Connection {
         };
         let proxy = proxy.map(|url| proxy::address(&url).map_err(proxy_error)).transpose()?;
 
-        // kube's own way from a kubeconfig to a configuration reads HTTPS_PROXY and NO_PROXY by
-        // other rules than kubectl, and fails on a NO_PROXY that Go takes.
+        // Build the `Config` by hand. kube's loader applies HTTPS_PROXY and NO_PROXY differently
+        // from kubectl, and rejects some NO_PROXY values that Go accepts.
         let address = server.parse().map_err(|error| {
             ConnectError::Settings(format!("the API server's URL is invalid: {error}"))
         })?;
@@ -182,8 +186,8 @@ impl Connection {
             flags.request_timeout.0.map_or(CONNECT_TIMEOUT, |timeout| timeout.min(CONNECT_TIMEOUT)),
         );
         if config.cluster_url.scheme_str() == Some("http") || config.accept_invalid_certs {
-            // Nothing is verified; machines without certificates of any authority exist, and
-            // reading them takes time.
+            // No certificate is verified here, so skip the system roots. Loading them is slow, and
+            // some machines have none.
             config.root_cert = Some(Vec::new());
         }
 
@@ -206,7 +210,7 @@ impl Connection {
             }
             Credential::Provider(_) => None,
             _ => {
-                // What is shown beats what would make a credential (`client-go/rest/transport.go`).
+                // Static credentials take precedence over plugins (`client-go/rest/transport.go`).
                 (user.exec, user.auth_provider) = (None, None);
                 None
             }
@@ -244,14 +248,14 @@ impl Connection {
         })
     }
 
-    /// What a failure to get an answer means.
+    /// Classifies the error of a request that got no response.
     pub(crate) fn transport_error(&self, error: &(dyn StdError + 'static)) -> ConnectError {
         let chain: Vec<&(dyn StdError + 'static)> =
             std::iter::successors(Some(error), |error: &&(dyn StdError + 'static)| {
                 (*error).source()
             })
             .collect();
-        // A credential that expired on the way.
+        // The credential layer failed to renew an expired credential.
         if let Some(known) = chain.iter().find_map(|error| error.downcast_ref::<ConnectError>()) {
             return known.clone();
         }
@@ -286,7 +290,7 @@ impl Connection {
             };
             return ConnectError::Proxy { server, proxy: proxy.clone(), message };
         }
-        // A rebuilt cluster's authority has the old one's name and another key: a bad signature.
+        // A rebuilt cluster's CA has the old name but a new key, which shows as BadSignature.
         let tls = if ["UnknownIssuer", "BadSignature", "CaUsedAsEndEntity"].into_iter().any(has) {
             Some((
                 TlsFailure::UnknownAuthority,
@@ -325,7 +329,7 @@ impl Connection {
         ConnectError::Unreachable { server, how, message }
     }
 
-    /// That the server gave no whole answer within the limit.
+    /// Builds the error for a response that did not complete within `limit`.
     pub(crate) fn timeout_error(&self, limit: Duration) -> ConnectError {
         ConnectError::Unreachable {
             server: self.server.clone(),
@@ -335,7 +339,7 @@ impl Connection {
     }
 }
 
-/// What an error comes from in the end.
+/// Returns the message of the root cause.
 fn innermost(error: &(dyn StdError + 'static)) -> String {
     match error.source() {
         Some(source) => innermost(source),
@@ -343,13 +347,14 @@ fn innermost(error: &(dyn StdError + 'static)) -> String {
     }
 }
 
-/// The end of a text from where a part begins.
+/// Returns `text` from the last occurrence of `part`, sanitized for display.
 fn tail(text: &str, part: &str) -> String {
     shown(text.rfind(part).map_or(text, |start| &text[start..]))
 }
 
-/// What is shown: a token or a password beats a certificate, and all of these beat what would make
-/// one (`client-go/transport/round_trippers.go`, `plugin/pkg/client/auth/exec/exec.go`).
+/// Selects the authentication method. Tokens and passwords take precedence over certificates, and
+/// all of them over an exec plugin (`client-go/transport/round_trippers.go`,
+/// `plugin/pkg/client/auth/exec/exec.go`).
 fn credential(user: &AuthInfo) -> Credential {
     let certificate = user.client_certificate.is_some() || user.client_certificate_data.is_some();
     if user.token.is_some() {
@@ -399,15 +404,15 @@ fn client_error(error: kube::Error, credential: &Credential) -> ConnectError {
     }
 }
 
-/// What kube says of a credential that it handles: a token in a file, or a provider that is not
-/// `oidc`.
+/// Converts an error from the methods that kube handles itself: token files, and auth providers
+/// other than `oidc`.
 fn auth_error(error: &AuthError, credential: &Credential) -> ConnectError {
     match (error, credential) {
         (AuthError::ReadTokenFile(error, path), _) => ConnectError::Material {
             what: "the token",
             message: format!("{}: {error}", path.display()),
         },
-        // Never the command line, which is full of the environment.
+        // Omit the command line, because kube's rendering of it includes environment variables.
         (AuthError::AuthExecRun { out, .. }, Credential::Provider(command)) => {
             ConnectError::ExecFailed {
                 command: command.clone(),

@@ -1,8 +1,8 @@
-//! Tokens of an OpenID Connect issuer (`k8s.io/client-go/plugin/pkg/client/auth/oidc/oidc.go`).
+//! The `oidc` auth provider (`k8s.io/client-go/plugin/pkg/client/auth/oidc/oidc.go`).
 //!
-//! kube's own way keeps renewed tokens to itself, so that kubectl is logged out where the issuer
-//! takes each refresh token once; it wants a client secret, and knows neither the issuer's
-//! authority nor a proxy on the way to it.
+//! kube's implementation is not used. It does not save refreshed tokens, which logs kubectl out if
+//! refresh tokens are single-use. It also requires a client secret, and supports neither the
+//! issuer's CA nor a proxy.
 
 use std::collections::HashMap;
 use std::path::PathBuf;
@@ -22,15 +22,15 @@ use tokio::sync::Mutex;
 use super::error::{ConnectError, shown, without_password};
 use super::{CONNECT_TIMEOUT, Environment, file, proxy, tls, transport};
 
-/// How long before its end a token counts as expired.
+/// A token counts as expired this long before its actual expiry.
 const MARGIN: SignedDuration = SignedDuration::from_secs(10);
 
-/// The settings of an `auth-provider`, by their names in a kubeconfig.
+/// The `config` map of an `auth-provider`.
 pub(super) type Settings = HashMap<String, String>;
 
-/// A login of a kubeconfig's user.
+/// The OIDC session of a kubeconfig user.
 pub(super) struct Login {
-    /// Where the tokens are kept: a kubeconfig, and the name of the user in it.
+    /// The kubeconfig file that stores the tokens, under the entry for `user`.
     pub(super) file: PathBuf,
     pub(super) user: String,
     pub(super) environment: Environment,
@@ -53,10 +53,10 @@ fn failed(message: String) -> ConnectError {
 }
 
 impl Login {
-    /// The ID token; a new one where it has expired, which is then kept in the kubeconfig, as
+    /// Returns a valid ID token. Refreshes an expired one and saves it to the kubeconfig, as
     /// kubectl does.
     pub(super) async fn id_token(&self) -> Result<String, ConnectError> {
-        // Held while a token is renewed: an issuer may take a refresh token once.
+        // Hold the lock during the refresh, because a refresh token may be single-use.
         let mut settings = self.settings.lock().await;
         if let Some(token) = given(&settings, "id-token")
             && expires(token)? > Timestamp::now() + MARGIN
@@ -96,8 +96,8 @@ impl Login {
             format!("{}/.well-known/openid-configuration", issuer.trim_end_matches('/'));
         let found: Discovery = self.ask(settings, &discovery, Request::new(Body::empty())).await?;
 
-        // `golang.org/x/oauth2/internal/token.go`, RetrieveToken: issuers differ in where they want
-        // the client named.
+        // Issuers expect the client credentials either in a Basic header or in the form, so try
+        // both (`golang.org/x/oauth2/internal/token.go`, RetrieveToken).
         let pairs = [("grant_type", "refresh_token"), ("refresh_token", refresh)];
         let encoded =
             |text: &str| form_urlencoded::byte_serialize(text.as_bytes()).collect::<String>();
@@ -114,7 +114,7 @@ impl Login {
         self.ask(settings, &found.token_endpoint, post(&pairs)).await
     }
 
-    /// Sends a request to the issuer, and reads its answer.
+    /// Sends a request to the issuer and parses the JSON response.
     async fn ask<T: DeserializeOwned>(
         &self,
         settings: &Settings,
@@ -125,7 +125,7 @@ impl Login {
         let unusable = |error: String| failed(format!("{at}: {error}"));
         let mut parts =
             url.parse::<http::Uri>().map_err(|error| unusable(error.to_string()))?.into_parts();
-        // The client puts the path of each request behind that of its server.
+        // The client appends each request's path to its base URL, so split the URL into the two.
         let path = parts.path_and_query.replace(http::uri::PathAndQuery::from_static("/"));
         *request.uri_mut() = path.map(http::Uri::from).unwrap_or_default();
         let mut config =
@@ -150,7 +150,7 @@ impl Login {
             .map_err(|_| unusable(format!("no answer within {CONNECT_TIMEOUT:?}")))?
             .map_err(|error| unusable(super::innermost(&error)))?;
         if !status.is_success() {
-            // An error says why, and holds no token (RFC 6749, section 5.2).
+            // An error response contains no token, so it is safe to show (RFC 6749, section 5.2).
             return Err(unusable(format!("{status}: {}", String::from_utf8_lossy(&body))));
         }
         serde_json::from_slice(&body)
@@ -171,7 +171,7 @@ fn post(pairs: &[(&str, &str)]) -> Request<Body> {
     request
 }
 
-/// The certificates that vouch for the issuer, in PEM.
+/// Returns the issuer's CA certificates as PEM, if any are configured.
 fn authority(settings: &Settings) -> Result<Option<Vec<u8>>, ConnectError> {
     let material = |message: String| ConnectError::Material {
         what: "the issuer's certificate authority",
@@ -188,7 +188,7 @@ fn authority(settings: &Settings) -> Result<Option<Vec<u8>>, ConnectError> {
     }
 }
 
-/// When a token expires, as it says itself.
+/// Returns the time in a JWT's `exp` claim, without verifying the signature.
 fn expires(token: &str) -> Result<Timestamp, ConnectError> {
     #[derive(Deserialize)]
     struct Claims {

@@ -1,11 +1,10 @@
-//! The proxy that the environment names.
+//! Proxy selection from `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`.
 
 use std::net::IpAddr;
 
 use super::Environment;
 
-/// The proxy that the environment names for a server, as Go's `golang.org/x/net/http/httpproxy`
-/// picks it.
+/// Returns the proxy URL for a server, by the rules of Go's `golang.org/x/net/http/httpproxy`.
 pub(super) fn environment_proxy(server: &str, environment: &Environment) -> Option<String> {
     let uri: http::Uri = server.parse().ok()?;
     let secure = uri.scheme_str() == Some("https");
@@ -26,12 +25,12 @@ pub(super) fn environment_proxy(server: &str, environment: &Environment) -> Opti
     Some(if proxy.contains("://") { proxy } else { format!("http://{proxy}") })
 }
 
-/// The address of a proxy; an error says what is wrong with it.
+/// Parses and validates a proxy URL.
 pub(super) fn address(url: &str) -> Result<http::Uri, String> {
     let uri: http::Uri = url.parse().map_err(|error| format!("its URL is invalid: {error}"))?;
     match (uri.scheme_str(), uri.authority()) {
         (Some("http" | "https"), Some(_)) => Ok(uri),
-        // SOCKS has a port of its own (`net/http/transport.go`, portMap).
+        // SOCKS defaults to port 1080 (`net/http/transport.go`, portMap).
         (Some(scheme @ ("socks5" | "socks5h")), Some(authority)) if uri.port().is_none() => {
             format!("{scheme}://{authority}:1080")
                 .parse()
@@ -42,7 +41,7 @@ pub(super) fn address(url: &str) -> Result<http::Uri, String> {
     }
 }
 
-/// Whether an entry of `NO_PROXY` means a host.
+/// Returns whether a `NO_PROXY` entry matches the host and port.
 fn exempts(entry: &str, host: &str, port: u16, address: Option<IpAddr>) -> bool {
     if entry.is_empty() || entry == "*" {
         return entry == "*";

@@ -42,7 +42,7 @@ fn write(dir: &TempDir, name: &str, text: &str) -> PathBuf {
     path
 }
 
-/// A home with one kubeconfig.
+/// Creates a home directory with one kubeconfig.
 fn home(text: &str) -> (TempDir, Environment) {
     let dir = TempDir::new().unwrap();
     write(&dir, ".kube/config", text);
@@ -130,14 +130,14 @@ fn flags_override_as_kubectls_do() {
         ConnectError::Settings(_)
     ));
 
-    // No credential goes over a connection that anyone can read.
+    // Credentials are never sent over plain HTTP.
     let found = resolved(
         &ConnectionFlags { server: some("http://localhost:8001"), as_user: some("a"), ..flags() },
         &environment,
     );
     assert_eq!(credential(&found.user), Credential::None);
     assert_eq!(found.user.impersonate.as_deref(), Some("a"));
-    // Without a scheme, what else is known about TLS decides.
+    // Without a scheme, the TLS settings decide between http and https.
     let found =
         resolved(&ConnectionFlags { server: some("1.2.3.4:6443"), ..flags() }, &environment);
     assert_eq!(found.cluster.server.as_deref(), Some("https://1.2.3.4:6443"));
@@ -181,7 +181,7 @@ fn the_first_of_several_files_wins() {
     assert_eq!(found.cluster.server.as_deref(), Some("https://first"));
     assert_eq!(token(&found.user), "t");
 
-    // --kubeconfig is read instead of all others.
+    // `--kubeconfig` replaces all other files.
     let error =
         refused(&ConnectionFlags { kubeconfig: Some(one.clone()), ..flags() }, &environment);
     assert!(matches!(error, ConnectError::NoCurrentContext { .. }), "{error}");
@@ -286,7 +286,7 @@ fn a_token_file_comes_before_the_token_beside_it() {
     let in_file = Credential::TokenFile(path.to_string_lossy().into_owned());
     assert_eq!(shown("renewed"), (String::new(), in_file));
     assert_eq!(shown("renewed\n").0, "renewed");
-    // What cannot be used leaves the other one.
+    // An unusable token file falls back to the inline token.
     assert_eq!(shown("\n").0, "beside");
     std::fs::remove_file(&path).unwrap();
     assert_eq!(token(&resolved(&flags(), &environment).user), "beside");
@@ -348,7 +348,7 @@ fn preferences_are_kubectls() {
         assert_eq!(read(&format!("{head}{policy}\n")).allow("sh").is_ok(), allowed, "{policy}");
     }
 
-    // Of its usual file kubectl only warns; a file that was named must be good, or empty.
+    // kubectl only warns about a broken default file. A named file must be valid or empty.
     assert_eq!(read("x: [").drain_defaults().count(), 0);
     let named = dir.path().join(".kube/kuberc");
     for (text, good) in [("", true), ("\n---\n# nothing yet\n", true), ("kind: Other\n", false)] {
@@ -411,7 +411,7 @@ fn a_pod_uses_its_service_account() {
     );
     assert!(found.cluster.certificate_authority.is_some());
     assert_eq!(found.user.impersonate.as_deref(), Some("a"));
-    // A kubeconfig comes first.
+    // A kubeconfig takes precedence.
     let (_home, mut environment) = home(CONFIG);
     (environment.service_host, environment.service_port) = (pod.service_host, pod.service_port);
     environment.service_account = pod.service_account;
@@ -513,10 +513,9 @@ async fn odd_addresses_are_errors() {
     }
 }
 
-// With real sockets.
+// The tests below use loopback sockets.
 
-/// A certificate for a name, and a TLS server with it that answers every request alike and notes
-/// them.
+/// A TLS server with its own certificate. It records requests and sends a fixed response.
 struct TlsServer {
     port: u16,
     certificate: String,
@@ -527,7 +526,7 @@ fn tls_server(name: &str, expired: bool, answer: &'static str) -> TlsServer {
     tls_server_for(None, name, expired, answer)
 }
 
-/// The same, for a client with this certificate only.
+/// Starts a TLS server that can require a client certificate.
 fn tls_server_for(
     client: Option<&rcgen::Certificate>,
     name: &str,
@@ -584,7 +583,7 @@ fn tls_server_for(
     TlsServer { port, certificate: certificate.pem(), seen }
 }
 
-/// The head of a request.
+/// Reads the request line and headers.
 fn request(stream: &mut impl Read) -> Option<String> {
     let mut text = Vec::new();
     let mut buffer = [0; 1024];
@@ -602,7 +601,7 @@ const VERSION: &str = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nConn
 const UNAUTHORIZED: &str = "HTTP/1.1 401 Unauthorized\r\nContent-Type: application/json\r\nConnection: close\r\n\r\n\
                             {\"kind\":\"Status\",\"message\":\"Unauthorized\",\"code\":401}";
 
-/// A plain server that answers alike.
+/// Starts a plain HTTP server that sends a fixed response.
 fn plain_server(answer: &'static str) -> u16 {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = listener.local_addr().unwrap().port();
@@ -653,7 +652,7 @@ async fn nobody_there() {
             format!("cannot reach the API server {server}: connection refused")
         );
     }
-    // A label of 64 letters is no name that anyone is asked for.
+    // A 64-character label is invalid, so no DNS query is sent.
     let error = failure(&to(format!("http://{}.invalid:6443", "x".repeat(64))), &nowhere).await;
     assert!(matches!(error, ConnectError::Unreachable { how: Unreachable::Dns, .. }), "{error:?}");
 

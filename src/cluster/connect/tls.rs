@@ -1,4 +1,4 @@
-//! Whom we trust, as Go does (`crypto/x509/verify.go`).
+//! TLS configuration that verifies server certificates as Go does (`crypto/x509/verify.go`).
 
 use std::sync::Arc;
 
@@ -16,14 +16,14 @@ use rustls::{
 
 use super::error::{ConnectError, shown};
 
-/// The cryptography that kube is built with.
+/// Returns the crypto provider that kube is built with.
 #[allow(deprecated, reason = "ring has no post-quantum key exchange, but is quick to build")]
 pub(super) fn provider() -> Arc<CryptoProvider> {
     Arc::new(ring::default_provider())
 }
 
-/// The certificates of a PEM file. As in Go, one that cannot be read does not matter beside others
-/// that can.
+/// Parses the certificates in a PEM file. As in Go, invalid ones are skipped if at least one is
+/// valid.
 pub(super) fn certificates(pem: &[u8]) -> Result<Vec<Vec<u8>>, ConnectError> {
     let (good, broken): (Vec<_>, Vec<_>) = CertificateDer::pem_slice_iter(pem)
         .map(|certificate| certificate.ok().filter(usable))
@@ -46,7 +46,7 @@ fn usable(certificate: &CertificateDer<'static>) -> bool {
     RootCertStore::empty().add(certificate.clone()).is_ok()
 }
 
-/// How TLS is spoken with the server of a configuration.
+/// Builds the rustls configuration for a server.
 pub(super) fn client_config(config: &Config) -> Result<ClientConfig, ConnectError> {
     let unusable =
         |error: String| ConnectError::Material { what: "the TLS settings", message: shown(&error) };
@@ -62,9 +62,9 @@ pub(super) fn client_config(config: &Config) -> Result<ClientConfig, ConnectErro
     Ok(tls)
 }
 
-/// Trusts certificates as authorities, and each of them as a server's own too: `Verify` accepts
-/// what is in the pool of roots. rustls alone refuses a server whose certificate is its own
-/// authority, or is given alone.
+/// A verifier that also accepts a server certificate that is itself in the root pool, as Go's
+/// `Verify` does. Plain rustls rejects a self-signed CA certificate used by a server, and a pinned
+/// leaf certificate.
 #[derive(Debug)]
 struct Trusted {
     certificates: Vec<CertificateDer<'static>>,
@@ -99,7 +99,8 @@ impl ServerCertVerifier for Trusted {
         use CertificateError::{BadSignature, Other, UnknownIssuer};
 
         match self.authorities.verify_server_cert(certificate, intermediates, name, ocsp, now) {
-            // Only what is valid at this time gets as far as these (`verify_cert.rs` of webpki).
+            // webpki checks the validity period before it returns these errors (its
+            // `verify_cert.rs`), so only the name is left to check.
             Err(Error::InvalidCertificate(UnknownIssuer | BadSignature | Other(_)))
                 if self.certificates.contains(certificate) =>
             {

@@ -1,8 +1,8 @@
-//! A client for a server: TCP, a proxy where one is on the way, TLS, and HTTP.
+//! Builds the HTTP client from TCP, an optional proxy, and TLS.
 //!
-//! kube builds the like (`kube_client::client::builder`), but leaves Nagle's algorithm on, so that
-//! the first request of each connection waits until the server has acknowledged the end of the TLS
-//! handshake; and it sends no password to SOCKS proxies.
+//! kube's builder (`kube_client::client::builder`) is not used. It leaves Nagle's algorithm on,
+//! which delays the first request of each connection until the server acknowledges the end of the
+//! TLS handshake. It also sends no password to SOCKS proxies.
 
 use std::sync::Arc;
 
@@ -25,7 +25,7 @@ use tower_http::decompression::DecompressionLayer;
 
 use super::error::ConnectError;
 
-/// How TLS is spoken, and whose certificate is expected.
+/// The TLS configuration and the expected server name.
 #[derive(Clone)]
 struct Tls {
     config: Arc<ClientConfig>,
@@ -38,7 +38,8 @@ impl Tls {
     }
 }
 
-/// The client. It shows no credential but a certificate; see [`super::credential`].
+/// Builds the client. Its only credential is the client certificate. [`super::credential`] adds
+/// tokens.
 pub(super) fn client(config: &Config, tls: ClientConfig) -> Result<Client, ConnectError> {
     let tls = Tls {
         config: Arc::new(tls),
@@ -61,8 +62,8 @@ pub(super) fn client(config: &Config, tls: ClientConfig) -> Result<Client, Conne
         return over(tcp, config, &tls);
     };
     let login = login(&proxy);
-    // `net/http/transport.go`, dialConn: to Go, socks5 and socks5h are the same, and the proxy
-    // resolves names.
+    // Go treats socks5 like socks5h: the proxy resolves host names (`net/http/transport.go`,
+    // dialConn).
     if proxy.scheme_str().is_some_and(|scheme| scheme.starts_with("socks5")) {
         let socks = SocksV5::new(proxy, tcp);
         let socks = match login {
@@ -74,7 +75,7 @@ pub(super) fn client(config: &Config, tls: ClientConfig) -> Result<Client, Conne
     let mut tunnel = Tunnel::new(proxy, tls.over(tcp));
     if let Some((user, password)) = login {
         let login = base64::engine::general_purpose::STANDARD.encode(format!("{user}:{password}"));
-        // Base64 can always be sent.
+        // Base64 is always a valid header value.
         if let Ok(value) = format!("Basic {login}").parse() {
             tunnel = tunnel.with_auth(value);
         }
@@ -82,7 +83,7 @@ pub(super) fn client(config: &Config, tls: ClientConfig) -> Result<Client, Conne
     over(tunnel, config, &tls)
 }
 
-/// User and password of a URL.
+/// Returns the percent-decoded user name and password of a URL.
 fn login(url: &http::Uri) -> Option<(String, String)> {
     let (login, _) = url.authority()?.as_str().rsplit_once('@')?;
     let (user, password) = login.split_once(':').unwrap_or((login, ""));

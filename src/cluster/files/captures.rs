@@ -1,15 +1,15 @@
-//! The kinds of capture that people have, each known by its marks, and what it can never tell.
+//! Heuristics that recognize how files were captured, and therefore what they may be missing.
 //!
-//! | capture | marks | never holds |
+//! | capture | recognized by | never holds |
 //! |---|---|---|
-//! | `kubectl get … -n NAMESPACE` | all of it lies in one namespace | pods of the others |
-//! | `kubectl cluster-info dump` | a list of events and one of pods for each namespace | budgets, claims, leases; without `-A` the pods of most namespaces |
-//! | must-gather, `oc adm inspect` | a list of pods for each of some namespaces | pods of users' namespaces |
-//! | Insights archive | single pods, all of them OpenShift's | any other pod |
-//! | `--field-selector spec.nodeName=NODE` | a list of pods of one node, a DaemonSet's among them | pods of other nodes |
-//! | `kubectl get all`, `get pods`, Velero's backups | no node | what nodes have; pods name those that they are on |
+//! | `kubectl get … -n NAMESPACE` | all objects are in one namespace | pods of other namespaces |
+//! | `kubectl cluster-info dump` | one event list and one pod list per namespace | PDBs, PVCs, Leases; without `-A`, the pods of most namespaces |
+//! | must-gather, `oc adm inspect` | one pod list for each of some namespaces | pods of user namespaces |
+//! | Insights archive | individual pods, all in OpenShift's namespaces | any other pod |
+//! | `--field-selector spec.nodeName=NODE` | all pods are on one node, including a DaemonSet pod | pods of other nodes |
+//! | `kubectl get all`, `get pods`, Velero backups | no Node objects | node details; only the names are known, from the pods |
 //!
-//! All others are taken for what they look like: an object of a kind stands for the whole kind.
+//! For any other capture, one object of a kind implies that the whole kind was captured.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,11 +18,12 @@ use crate::cluster::listings::Listings;
 use crate::cluster::objects::{Condition, Meta, Node, Pod};
 use crate::cluster::snapshot::Reason;
 
-/// Namespaces that every cluster has (`pkg/controlplane/controller/systemnamespaces`), and
-/// `default`: a dump of fewer is one without `--all-namespaces`.
+/// Number of namespaces in every cluster, including `default`
+/// (`pkg/controlplane/controller/systemnamespaces`). A dump with fewer was taken without
+/// `--all-namespaces`.
 const EVERY_NAMESPACE: usize = 4;
 
-/// What a dump has of each namespace
+/// The supported kinds that `kubectl cluster-info dump` writes
 /// (`staging/src/k8s.io/kubectl/pkg/cmd/clusterinfo/clusterinfo_dump.go`).
 const DUMPED: [Kind; 7] = [
     Kind::Node,
@@ -34,17 +35,16 @@ const DUMPED: [Kind; 7] = [
     Kind::ReplicaSet,
 ];
 
-/// A list of objects that an input held.
+/// A summary of one list in an input.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Listed {
-    /// Kind of its objects, where the list states one: so the API server writes it, and `kubectl
-    /// get` does not.
+    /// The item kind of a typed list such as `PodList`. The API server writes typed lists, while
+    /// `kubectl get` writes a generic `List`.
     pub(super) typed: Option<Kind>,
-    /// Kinds of its objects.
     pub(super) kinds: BTreeSet<Kind>,
-    /// The namespace in which they lie, if it is one.
+    /// The namespace of its objects, if they all share one.
     pub(super) namespace: Option<String>,
-    /// The node to which all its pods are bound, if it is one.
+    /// The node of its pods, if they all share one.
     pub(super) node: Option<String>,
 }
 
@@ -54,31 +54,31 @@ impl Listed {
     }
 }
 
-/// What all inputs held together.
+/// A summary of how all inputs were structured.
 #[derive(Debug, Default)]
 pub(super) struct Held {
     pub(super) lists: Vec<Listed>,
-    /// Kinds of objects that no list held.
+    /// Kinds of the objects that appeared outside any list.
     pub(super) single: BTreeSet<Kind>,
-    /// Lists of events: a dump has one for each namespace.
+    /// Number of event lists. A cluster dump has one per namespace.
     pub(super) events: usize,
 }
 
-/// How far the pods of a capture reach.
+/// The part of the cluster that a capture covers for one kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Reach {
-    /// As far as the cluster.
+    /// The whole cluster.
     Whole,
-    /// These namespaces.
+    /// Only these namespaces.
     Namespaces(Vec<String>),
-    /// This node.
+    /// Only this node.
     Node(String),
-    /// Some: others are missing.
+    /// An unknown subset.
     Part,
 }
 
 impl Reach {
-    /// Why the rest was not read.
+    /// Returns the reason to report for the part that is not covered.
     pub(super) fn reason(&self) -> Reason {
         match self {
             Self::Node(_) => Reason::OneNode,
@@ -88,8 +88,8 @@ impl Reach {
     }
 }
 
-/// How far the pods reach. `complete` is the user's word that nothing is missing, which holds
-/// against all marks but those of a capture that can never be whole.
+/// Determines which pods a capture covers. `complete` overrides weak signs, but not those of a
+/// capture that can never be complete.
 pub(super) fn pods(held: &Held, objects: &Listings, complete: bool) -> Reach {
     if !running(objects) {
         return Reach::Whole;
@@ -100,14 +100,15 @@ pub(super) fn pods(held: &Held, objects: &Listings, complete: bool) -> Reach {
     }
 }
 
-/// Whether other objects tell of pods that are not there, as where a file was cut at the end of an
-/// object: a workload has Ready ones, or a node has none though all others have a DaemonSet's.
+/// Returns whether other objects imply pods that are missing, as in a file truncated between two
+/// objects. The signs are a workload with Ready replicas but no pods, or an empty node while all
+/// other nodes run DaemonSet pods.
 fn lacks_pods(objects: &Listings) -> bool {
     let mut owned: BTreeSet<(&str, &str, &str)> = BTreeSet::new();
     let mut daemons: BTreeSet<&str> = BTreeSet::new();
     for pod in objects.pods.seen() {
         for owner in &pod.metadata.owner_references {
-            // A Deployment's pods are those of its ReplicaSets.
+            // Strip the template hash from a ReplicaSet's name to get its Deployment's name.
             let name = match &*owner.kind {
                 "ReplicaSet" => owner.name.rsplit_once('-').map_or("", |(name, _)| name),
                 _ => &owner.name,
@@ -126,7 +127,8 @@ fn lacks_pods(objects: &Listings) -> bool {
         || empty_among_others(objects, &daemons)
 }
 
-/// Whether a node that refuses no pod has none, and all others, two at least, have a DaemonSet's.
+/// Returns whether a Ready, untainted node has no pods although the other such nodes run DaemonSet
+/// pods. At least two nodes must run them.
 fn empty_among_others(objects: &Listings, daemons: &BTreeSet<&str>) -> bool {
     let used: BTreeSet<&str> = objects.pods.seen().iter().filter_map(Pod::node).collect();
     let open = |node: &&Node| node.ready() && node.spec.taints.is_empty();
@@ -170,10 +172,11 @@ fn by_lists(held: &Held, objects: &Listings, complete: bool) -> Reach {
     each.filter(|_| !single).map_or(Reach::Whole, Reach::Namespaces)
 }
 
-/// Whether kubelets run: then what a cluster has lies in more than one namespace.
+/// Returns whether the capture is of a cluster with real kubelets. Such a cluster always has
+/// objects in several namespaces.
 pub(super) fn running(objects: &Listings) -> bool {
     let kubelet = |node: &Node| !node.status.node_info.container_runtime_version.is_empty();
-    // Where no node was captured, by the pods that one took up.
+    // Without Node objects, look for `startTime`, which a kubelet sets when it accepts a pod.
     let taken = |pod: &Pod| pod.status.start_time.get().is_some();
     match objects.nodes.seen() {
         [] => objects.pods.seen().iter().any(taken),
@@ -181,9 +184,12 @@ pub(super) fn running(objects: &Listings) -> bool {
     }
 }
 
-/// The nodes that pods are on, by their names alone: what else they have was not captured, and
-/// there may be more. One with a Ready pod answers, as the node controller takes that from the pods
-/// of a silent one (`pkg/controller/util/node/controller_utils.go`, MarkPodsNotReady).
+/// Builds placeholder nodes from the `nodeName` of pods. They have no other details, and the
+/// cluster may have more nodes.
+///
+/// A node with a Ready pod is marked Ready, because the node controller clears the Ready condition
+/// of all pods on an unresponsive node (`pkg/controller/util/node/controller_utils.go`,
+/// MarkPodsNotReady).
 pub(super) fn named_by_pods(objects: &Listings) -> Vec<Node> {
     let mut answers: BTreeMap<&str, bool> = BTreeMap::new();
     for pod in objects.pods.seen() {
@@ -204,14 +210,14 @@ pub(super) fn named_by_pods(objects: &Listings) -> Vec<Node> {
     answers.into_iter().map(node).collect()
 }
 
-/// Whether it is a dump of `kubectl cluster-info`: others have the events of all namespaces in one
-/// list.
+/// Returns whether the capture is from `kubectl cluster-info dump`. Other tools put the events of
+/// all namespaces in one list.
 pub(super) fn dumped(held: &Held) -> bool {
     let pods = held.lists.iter().filter(|list| list.typed == Some(Kind::Pod));
     held.events > 0 && pods.count() >= held.events.min(2)
 }
 
-/// Whether a dump of `kubectl cluster-info` can hold the kind.
+/// Returns whether `kubectl cluster-info dump` includes `kind`.
 pub(super) fn dumps(kind: Kind) -> bool {
     DUMPED.contains(&kind)
 }
@@ -220,8 +226,12 @@ fn namespaces(objects: &Listings) -> Vec<String> {
     objects.namespaces().into_iter().map(str::to_owned).collect()
 }
 
-/// Whether the pods are those of namespaces that somebody chose: a list for each, and fewer lists
-/// than there are namespaces, where that can be told. Support bundles have as many.
+/// Returns whether the pods come from selected namespaces only, as in a must-gather or an Insights
+/// archive.
+///
+/// A must-gather has one pod list per namespace, and fewer lists than the cluster has namespaces
+/// (if that number is known). A support bundle has a list for every namespace, so it does not
+/// match.
 fn inspected(held: &Held, lists: &[&Listed], objects: &Listings) -> bool {
     let each = lists.iter().all(|list| {
         list.typed == Some(Kind::Pod) && (list.namespace.is_some() || list.kinds.is_empty())
@@ -237,8 +247,10 @@ fn inspected(held: &Held, lists: &[&Listed], objects: &Listings) -> bool {
         && pods.all(release)
 }
 
-/// The node that a field selector named: every list has pods of it alone, though there are others,
-/// and one of a DaemonSet, which has them elsewhere, too.
+/// Returns the node if the pods were captured with a `spec.nodeName` field selector.
+///
+/// All listed pods must be on one node although another node is Ready. One of them must be a
+/// DaemonSet pod or a mirror pod, since other nodes would have such pods too.
 fn of_one_node(held: &Held, lists: &[&Listed], objects: &Listings) -> Option<String> {
     let node = lists.first()?.node.clone()?;
     let alone = lists.iter().all(|list| list.node.as_ref() == Some(&node))

@@ -1,5 +1,5 @@
-//! What cannot be true of files: names that no API server takes, and the claim to be the whole
-//! cluster without kinds of which they speak.
+//! Consistency checks on input files: invalid object names, and references that contradict
+//! `--complete`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +10,7 @@ use crate::cluster::listings::Listings;
 use crate::cluster::objects::Meta;
 use crate::cluster::snapshot::Scope;
 
-/// In a command to paste, kubectl would take a name that begins with `-` for a flag.
+/// Rejects names that start with `-`. kubectl would parse them as flags in a suggested command.
 pub(super) fn names(objects: &Listings) -> Result<(), InputError> {
     for &kind in Kind::ALL {
         if let Some(meta) = objects.metas(kind).find(|meta| meta.name.starts_with('-')) {
@@ -25,8 +25,8 @@ pub(super) fn names(objects: &Listings) -> Result<(), InputError> {
     Ok(())
 }
 
-/// Whether objects in other namespaces than these have owners of a kind. A ReplicaSet mostly has a
-/// Deployment above it.
+/// Returns whether an object outside `namespaces` has an owner of `kind`. A ReplicaSet owner counts
+/// as a Deployment, because most ReplicaSets belong to one.
 pub(super) fn owned_elsewhere(objects: &Listings, kind: Kind, namespaces: &[String]) -> bool {
     let above = |owner: &str| {
         owner == kind.info().kind || kind == Kind::Deployment && owner == "ReplicaSet"
@@ -39,15 +39,16 @@ pub(super) fn owned_elsewhere(objects: &Listings, kind: Kind, namespaces: &[Stri
     Kind::ALL.iter().any(|owned_kind| objects.metas(*owned_kind).any(owned))
 }
 
-/// The kinds that were not captured, though an object has such an owner, or a running pod has
-/// mounted such a claim: there are some. That one owner is gone, where others of its kind are there,
-/// is no contradiction: it may have been deleted.
+/// Returns the kinds that are absent from the files although objects refer to them, through an
+/// owner reference or a mounted PVC. A single missing owner is fine if its kind was captured,
+/// because it may have been deleted.
 ///
 /// # Errors
-/// The pods themselves are missing: then there is nothing to answer from.
+/// Fails if Deployments have ready replicas but no pods were captured. Nothing can be predicted
+/// then.
 pub(super) fn whole(objects: &Listings) -> Result<BTreeSet<Kind>, InputError> {
-    // Who captured the classes that every cluster has captured the rest, too: then owners may be
-    // gone, but not several DaemonSets, and with them all.
+    // A capture that includes PriorityClasses is probably thorough, so trust that missing owners
+    // were deleted. The exception is several missing DaemonSets with none left.
     let several = objects.tried(Kind::PriorityClass);
     let absent = |kind: &Kind| !objects.covered(*kind, &Scope::Cluster);
     let absent: BTreeSet<Kind> = Kind::ALL.iter().copied().filter(absent).collect();
@@ -75,7 +76,7 @@ pub(super) fn whole(objects: &Listings) -> Result<BTreeSet<Kind>, InputError> {
         }
     }
     for pod in objects.pods.seen() {
-        // Only a Deployment's ReplicaSets give their pods this label.
+        // Only pods of a Deployment's ReplicaSets have this label.
         if let (Some(owner), true) =
             (pod.metadata.controller(), pod.metadata.labels.contains_key("pod-template-hash"))
         {

@@ -1,16 +1,18 @@
-//! How the text of an input is encoded, where that is not UTF-8.
+//! Detects UTF-16 input, and builds errors for other encodings that are not UTF-8.
 
 use encoding_rs::{Encoding, UTF_16BE, UTF_16LE};
 
 use crate::cluster::input_error::InputError;
 use crate::cluster::position::Place;
 
-/// What to do about text that changes its encoding.
+/// Hint for a file that switches encoding partway through.
 pub(super) const APPENDED: &str = "a part of it is in UTF-16, as `>>` of Windows PowerShell \
     appends it: capture it again into one new file";
 
-/// Which UTF-16 an input is in, by its first bytes. PowerShell writes a mark before the text; `cmd
-/// /u` writes none, but what is read begins with ASCII, of which every other byte is zero.
+/// Detects UTF-16 from the first bytes of an input.
+///
+/// PowerShell writes a byte order mark, but `cmd /u` does not. Manifests start with ASCII, so in
+/// that case every second byte is zero.
 pub(super) fn utf16(beginning: &[u8]) -> Option<&'static Encoding> {
     match beginning {
         [0xff, 0xfe, 0, 0, ..] => None,
@@ -20,8 +22,7 @@ pub(super) fn utf16(beginning: &[u8]) -> Option<&'static Encoding> {
     }
 }
 
-/// The error about bytes that are not text in UTF-8, from the offset on. `start` is where the bytes
-/// begin.
+/// Builds the error for invalid UTF-8 at `offset`. `start` is the position of `bytes` in the input.
 pub(super) fn unknown(bytes: &[u8], offset: usize, start: Place) -> InputError {
     let (before, rest) = bytes.split_at(offset.min(bytes.len()));
     let byte = rest.first().copied().unwrap_or_default();
@@ -39,7 +40,7 @@ pub(super) fn unknown(bytes: &[u8], offset: usize, start: Place) -> InputError {
             "it is in a Windows code page, or another old encoding: save it as UTF-8, with `iconv -f WINDOWS-1252 -t UTF-8`, or \
              in Windows PowerShell with `Get-Content OLD | Set-Content -Encoding utf8 NEW`",
         );
-        // Who reads piece by piece has the line's beginning, and shows it.
+        // A streaming caller has the start of the line, and attaches the excerpt itself.
         match start {
             Place::START => error.showing(&String::from_utf8_lossy(bytes), start),
             _ => error,

@@ -1,5 +1,5 @@
-//! JSON: documents one after the other, lists item by item, so that memory holds one object's text
-//! at a time.
+//! Reads concatenated JSON documents, and streams lists item by item, so that only one object's
+//! text is in memory at a time.
 
 use std::collections::BTreeMap;
 use std::io::{self, Read};
@@ -18,10 +18,10 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
 use crate::cluster::position::Place;
 
-/// The byte-order mark, with which each of several files begins that were put together.
+/// The byte order mark. Concatenated files may have one before each document.
 const MARK: char = '\u{feff}';
 
-/// Reads all documents.
+/// Feeds all documents from `reader` to the sink.
 pub(super) fn read(
     reader: TextReader<impl Read>,
     limits: Limits,
@@ -61,18 +61,18 @@ fn shown(byte: u8) -> String {
     }
 }
 
-/// Takes documents apart without understanding them: it knows strings and brackets, and leaves the
-/// grammar to the parser that reads what it cut out.
+/// Splits the input into values by tracking only strings and brackets. serde_json validates each
+/// value afterwards.
 struct Scanner<R> {
     reader: TextReader<R>,
     place: Place,
-    /// Bytes that may still come.
+    /// Bytes remaining before the input size limit.
     left: u64,
     limits: Limits,
 }
 
 impl<R: Read> Scanner<R> {
-    /// Text that comes next; none at the end.
+    /// Returns the buffered text, which is empty at the end of the input.
     fn fill(&mut self) -> Result<&str, InputError> {
         self.reader.fill(self.place)
     }
@@ -81,7 +81,7 @@ impl<R: Read> Scanner<R> {
         Ok(self.fill()?.bytes().next())
     }
 
-    /// Counts bytes against the limit of the input.
+    /// Counts bytes against the input size limit.
     fn spend(&mut self, count: usize) -> Result<(), InputError> {
         self.left = self.left.checked_sub(count as u64).ok_or_else(|| {
             super::over("JSON input", self.limits.json)
@@ -90,7 +90,7 @@ impl<R: Read> Scanner<R> {
         Ok(())
     }
 
-    /// Moves over so many bytes of what comes next, into `out`.
+    /// Moves `count` bytes from the buffer to `out`.
     fn take(&mut self, count: usize, out: &mut String) -> Result<(), InputError> {
         self.spend(count)?;
         if out.len() + count > self.limits.object {
@@ -106,7 +106,7 @@ impl<R: Read> Scanner<R> {
         Ok(())
     }
 
-    /// Moves over white space, into `out`.
+    /// Moves leading whitespace to `out`.
     fn white_into(&mut self, out: &mut String) -> Result<(), InputError> {
         loop {
             let buffer = self.fill()?;
@@ -135,7 +135,7 @@ impl<R: Read> Scanner<R> {
         }
     }
 
-    /// Moves over one value, into `out`; over nothing where none begins.
+    /// Moves one JSON value to `out`. Consumes nothing if no value starts here.
     fn value(&mut self, out: &mut String) -> Result<(), InputError> {
         let start = out.len();
         let (mut depth, mut string, mut escaped) = (0_usize, false, false);
@@ -183,7 +183,7 @@ impl<R: Read> Scanner<R> {
         }
     }
 
-    /// The error about what stands here in place of an object.
+    /// Builds the error for a byte that cannot start a document.
     fn unexpected(&self, byte: u8) -> InputError {
         let error =
             InputError::new(format!("expected an object, found {}", shown(byte))).at(self.place);
@@ -194,7 +194,7 @@ impl<R: Read> Scanner<R> {
         })
     }
 
-    /// Moves over a container's logs, which a dump has between its lists.
+    /// Skips a block of container logs in a cluster dump.
     fn logs(&mut self) -> Result<(), InputError> {
         let start = self.unexpected(b'=');
         let mut line = String::new();
@@ -214,7 +214,7 @@ impl<R: Read> Scanner<R> {
         Ok(())
     }
 
-    /// Moves over the rest of the line, into `out`.
+    /// Moves the rest of the line to `out`.
     fn line(&mut self, out: &mut String) -> Result<(), InputError> {
         while !out.ends_with('\n') {
             let next = self.fill()?;
@@ -227,13 +227,14 @@ impl<R: Read> Scanner<R> {
         Ok(())
     }
 
-    /// Reads the object that begins here. Of a list, only the frame is kept.
+    /// Reads one top-level object. The items of a list are streamed, and only its other fields are
+    /// buffered.
     fn document(&mut self, sink: &mut Sink<'_>) -> Result<(), InputError> {
         let mut whole = Text::new(self.place);
         match self.fields(sink, &mut whole) {
             Ok(items) => sink.document(whole, items),
-            // A missing quote or bracket swallows the rest of the input: its place says more than
-            // the end's.
+            // A missing quote or bracket consumes the rest of the input. Report the syntax error,
+            // whose position is more useful than the end of the file.
             Err(error) => Err(match whole.syntax() {
                 Some(syntax) if self.peek().is_ok_and(|byte| byte.is_none()) => syntax,
                 _ => whole.show(error),
@@ -281,7 +282,7 @@ impl<R: Read> Scanner<R> {
                         whole.text.push_str("[]");
                         whole.cuts.push((whole.text.len(), self.place));
                     } else if self.fill()?.starts_with("null") {
-                        // So Go writes an empty list.
+                        // Go encodes a nil slice as `null`.
                         items.get_or_insert_default();
                     }
                 }
@@ -289,8 +290,8 @@ impl<R: Read> Scanner<R> {
         }
     }
 
-    /// Feeds the sink with the items of the list that begins here; `held` keeps those that must
-    /// wait for its kind.
+    /// Feeds the items of an array to the sink. Items that must wait for the list's kind go to
+    /// `held`.
     fn items(
         &mut self,
         sink: &mut Sink<'_>,
@@ -346,8 +347,8 @@ impl<R: Read> Scanner<R> {
         }
     }
 
-    /// Feeds the sink with the item that begins here, if it stands whole in the buffer and is
-    /// plainly of a known kind: it is then parsed once, in place. Any other is for the caller.
+    /// Tries the fast path, which parses a fully buffered item of a supported kind once, in place.
+    /// Returns false if the caller must read the item instead.
     fn whole_item(&mut self, sink: &mut Sink<'_>, around: &Around) -> Result<bool, InputError> {
         let place = self.place;
         let buffer = self.fill()?;
@@ -366,11 +367,12 @@ fn cut(what: &str) -> InputError {
         .with_hint("the input is cut: capture it again")
 }
 
-/// The text of one value.
+/// The source text of one JSON value.
 struct Text {
     start: Place,
     text: String,
-    /// Where the text goes on after a list's items, which are cut out: offset and place.
+    /// For each removed `items` array, the offset in `text` after it and the matching input
+    /// position.
     cuts: Vec<(usize, Place)>,
 }
 
@@ -379,14 +381,14 @@ impl Text {
         Self { start, text: String::new(), cuts: Vec::new() }
     }
 
-    /// Where the byte at the offset stood in the input.
+    /// Maps an offset in `text` to its position in the input.
     fn place(&self, offset: usize) -> Place {
         let cut = self.cuts.iter().rfind(|(from, _)| *from <= offset);
         let (from, start) = cut.copied().unwrap_or((0, self.start));
         start.after(&self.text.as_bytes()[from..offset.clamp(from, self.text.len())])
     }
 
-    /// What is wrong with the grammar before the end, if anything.
+    /// Returns the first syntax error in the text, ignoring an unexpected end.
     fn syntax(&self) -> Option<InputError> {
         let error = serde_json::from_str::<IgnoredAny>(&self.text).err()?;
         error.is_syntax().then(|| self.wrong(&error))
@@ -403,7 +405,7 @@ impl Text {
         self.show(wrong.at(self.place(offset)))
     }
 
-    /// Shows the line of the error's place, unless that is within what was cut out.
+    /// Attaches the source line to an error, unless the line was in a removed `items` array.
     fn show(&self, error: InputError) -> InputError {
         let Some(place) = error.place else { return error };
         let next = self.cuts.partition_point(|(_, start)| *start <= place);
@@ -412,14 +414,16 @@ impl Text {
         error.showing(&self.text[from..to], start)
     }
 
-    /// What the fields before the value that begins now say.
+    /// Derives the list context from the fields read so far.
     fn head_so_far(&self) -> Around {
         let text = format!("{}null}}", self.text);
         serde_json::from_str(&text).map_or(Around::Unknown, |head| Around::of(&head))
     }
 
-    /// Reads the text again, slowly, to say which field has the wrong type. An object that only
-    /// repeats a field loads: the last one counts, as for the API server.
+    /// Parses the text again on a slower path, to find the field with the wrong type.
+    ///
+    /// This succeeds if the only problem was a duplicate key. The last value wins, as in the API
+    /// server.
     fn explain<T>(
         &self,
         error: &serde_json::Error,
@@ -441,7 +445,7 @@ impl Text {
     }
 }
 
-/// The text of the value at the end of the steps.
+/// Returns the source text of the value at a path. `steps` is ordered innermost first.
 fn locate<'a>(text: &'a str, steps: &[Step]) -> Option<&'a str> {
     let mut text = text;
     for step in steps.iter().rev() {

@@ -1,12 +1,15 @@
-//! The cluster's objects from files, directories and streams, in YAML or JSON.
+//! Reads cluster objects from YAML or JSON files, directories and streams.
 //!
 //! ```text
 //! inputs ─► encoding ─► json (text, item by item)  ─┐
 //!                   └─► yaml (document by document) ─┴► sink (which kind? a list?) ─► Snapshot
 //! ```
-//! What the files do not hold was not read: `kubectl get a,b,c -o yaml` leaves no trace of a kind
-//! that has no objects. Only a typed list that is empty, or the claim that the files are complete,
-//! tells that there are none.
+//!
+//! Parsing is half of the job. The other half is deciding what the files cover. `kubectl get a,b,c
+//! -o yaml` leaves no trace of a kind without objects, so an absent kind counts as not read. Only
+//! an empty typed list, or `--complete`, proves that there are none. `captures` recognizes partial
+//! captures, and `contradictions` checks `--complete` against the objects. `saved` handles the
+//! files of the `snapshot` command, which record their coverage.
 
 mod captures;
 mod contradictions;
@@ -37,60 +40,60 @@ use super::kinds::Kind;
 use super::position::Place;
 use super::snapshot::{Assumed, NotRead, Reason, Scope, Snapshot, Source};
 
-/// With what `kubectl cluster-info dump` begins and ends a container's logs, between its lists.
+/// Markers around the container logs that `kubectl cluster-info dump` prints between its lists.
 const LOGS: &str = "==== START logs for container ";
 const LOGS_END: &str = "==== END logs for container ";
 
-/// The list of events that a dump has for each namespace, and no `kubectl get` prints.
+/// `kubectl cluster-info dump` writes one list of this kind per namespace. `kubectl get` never
+/// does.
 const EVENTS: &str = "EventList";
 
-/// The last line of a dump of `kubectl cluster-info`, on standard output, too.
+/// The last line of `kubectl cluster-info dump`, which also goes to standard output.
 const DUMPED: &str = "Cluster info dumped to ";
 
-/// What to do about broken grammar.
+/// Hint for syntax errors.
 const CORRECT: &str = "correct this place, or capture the objects again";
 
-/// What to do about lines of three backticks.
+/// Hint for Markdown code fences.
 const FENCE: &str =
     "``` begins and ends a block of code in a chat or in Markdown: leave these lines out";
 
-/// What to do about an object that no cluster can hold.
+/// Hint for objects that the API server would reject.
 const REFUSED: &str =
     "the API server would reject this object too: correct the field or capture the object again";
 
-/// How much of an input is looked at to tell its format.
+/// Number of leading bytes used to detect an input's format.
 const BEGINNING: u64 = 1 << 20;
 
-/// Stack for the YAML parser, in bytes: enough for its deepest document in a debug build.
+/// Stack size in bytes for the YAML parser, enough for the maximum nesting depth in a debug build.
 const YAML_STACK: usize = 32 << 20;
 
-/// What is read of an input at most, in bytes.
+/// Input size limits in bytes.
 #[derive(Clone, Copy, Debug)]
 struct Limits {
-    /// Of YAML, which is held in memory.
+    /// Limit for a YAML input, which is held in memory.
     yaml: u64,
-    /// Of JSON, which is streamed.
+    /// Limit for a JSON input, which is streamed.
     json: u64,
-    /// Of one object in JSON.
+    /// Limit for one JSON object.
     object: usize,
 }
 
 impl Limits {
     const DEFAULT: Self = Self {
         yaml: 256 << 20,
-        // What kubectl prints of 150,000 pods takes more than 2 GiB.
+        // kubectl's output for 150,000 pods exceeds 2 GiB.
         json: 16 << 30,
         object: 256 << 20,
     };
 }
 
-/// Reads the inputs, each a file, a directory, a stream, or `-` for standard input, into one
-/// snapshot.
+/// Reads files, directories, streams, or `-` for standard input, into one snapshot.
 ///
-/// `complete` states that together they hold every object of the cluster of the kinds that matter.
+/// `complete` declares that the inputs together hold every relevant object in the cluster.
 ///
 /// # Errors
-/// The first input that cannot be read, or holds nothing that is of use.
+/// Fails on the first input that is unreadable or contains no usable objects.
 pub fn read(inputs: &[PathBuf], complete: bool) -> Result<Snapshot, InputError> {
     read_within(inputs, complete, Limits::DEFAULT)
 }
@@ -171,8 +174,8 @@ fn read_within(inputs: &[PathBuf], complete: bool, limits: Limits) -> Result<Sna
     Ok(snapshot)
 }
 
-/// Says of the kinds that the files hold how far they reach. An object of a kind stands for the
-/// whole kind, unless a mark of the capture says otherwise.
+/// Records the coverage of the kinds that appear in the files. One object implies that its whole
+/// kind was captured, unless the capture shows signs of being partial.
 fn cover_stated(snapshot: &mut Snapshot, stated: &BTreeSet<Kind>, held: &Held) {
     let complete = snapshot.complete;
     let pods = captures::pods(held, &snapshot.objects, complete);
@@ -202,8 +205,8 @@ fn cover_stated(snapshot: &mut Snapshot, stated: &BTreeSet<Kind>, held: &Held) {
     }
 }
 
-/// Says of the kinds that the files do not hold whether there are none, or they were not read:
-/// those that are `lacking` are in the cluster.
+/// Records for each kind that is absent from the files whether it is empty or was not read. The
+/// kinds in `lacking` are known to exist in the cluster.
 fn cover_absent(
     snapshot: &mut Snapshot,
     stated: &BTreeSet<Kind>,
@@ -211,19 +214,20 @@ fn cover_absent(
     lacking: &BTreeSet<Kind>,
 ) {
     let complete = snapshot.complete;
-    // Every cluster has two priority classes (`pkg/apis/scheduling/v1/helpers.go`): without any, no
-    // class was captured.
+    // Every cluster has two built-in PriorityClasses (`pkg/apis/scheduling/v1/helpers.go`). If the
+    // files have none, assume that RuntimeClasses were not captured either.
     let classes = stated.contains(&Kind::PriorityClass);
     let running = captures::running(&snapshot.objects);
-    // What a snapshot says could not be read is not said to be absent by `complete`.
+    // `--complete` does not override a read failure that a saved snapshot recorded.
     let untried = Kind::ALL.iter().filter(|kind| !snapshot.objects.tried(**kind));
     for kind in untried.copied().collect::<Vec<_>>() {
         let reason = match kind {
             Kind::PriorityClass | Kind::RuntimeClass if !classes => Some(Reason::NotWhole),
-            // Each node's kubelet renews one (`pkg/kubelet/kubelet.go`, since 1.14).
+            // Every kubelet renews a Lease (`pkg/kubelet/kubelet.go`, since 1.14).
             Kind::Lease if running => Some(Reason::NotWhole),
-            // The API server registers its own APIs as APIServices: without any, nobody captured what
-            // it calls (`kube-aggregator/pkg/controllers/autoregister`).
+            // The API server registers its own APIs as APIServices
+            // (`kube-aggregator/pkg/controllers/autoregister`). If none of these kinds is present,
+            // they were not captured.
             _ if CALLS.contains(&kind)
                 && running
                 && !CALLS.iter().any(|kind| stated.contains(kind)) =>
@@ -241,13 +245,14 @@ fn cover_absent(
     }
 }
 
-/// The namespaces of which a kind was captured, if each list with such objects is about one alone.
+/// Returns the namespaces in which `kind` was captured, if every list of it covers a single
+/// namespace.
 fn in_single_namespaces(held: &Held, kind: Kind) -> Option<Vec<String>> {
     let those = held.lists.iter().filter(|list| list.kinds.contains(&kind));
     those.map(|list| list.namespace.clone()).collect()
 }
 
-/// Kinds by which the API server calls others.
+/// Kinds that make the API server call other services.
 const CALLS: [Kind; 4] = [
     Kind::MutatingWebhookConfiguration,
     Kind::ValidatingWebhookConfiguration,
@@ -255,7 +260,7 @@ const CALLS: [Kind; 4] = [
     Kind::CustomResourceDefinition,
 ];
 
-/// What `kubectl get all` prints, beside nodes.
+/// The kinds that `kubectl get all` prints, plus nodes.
 const GET_ALL: [Kind; 10] = [
     Kind::Node,
     Kind::Pod,
@@ -269,8 +274,9 @@ const GET_ALL: [Kind; 10] = [
     Kind::HorizontalPodAutoscaler,
 ];
 
-/// That there are no budgets where the files may lack them: a list of budgets from one namespace
-/// alone, or none at all beside what `kubectl get all` prints.
+/// Returns the assumption that no other PDBs exist, if the files may have missed some. That is the
+/// case if PDBs come from a single namespace, or if the files look like the output of `kubectl get
+/// all`, which omits them.
 fn no_budgets(snapshot: &Snapshot, stated: &BTreeSet<Kind>, held: &Held) -> Option<Assumed> {
     let assumed = |what: &str, why: &str| Assumed {
         what: what.to_owned(),
@@ -304,8 +310,8 @@ fn name_of(input: &Path) -> String {
     if input.as_os_str() == "-" { "standard input".to_owned() } else { input.display().to_string() }
 }
 
-/// The manifests in a directory and below it, sorted. Links to files are followed, links to
-/// directories are not.
+/// Returns the sorted paths of all manifests below a directory. Follows symlinks to files, but not
+/// to directories.
 fn manifests(directory: &Path) -> Result<Vec<PathBuf>, InputError> {
     let mut found = Vec::new();
     let mut pending = vec![directory.to_owned()];
@@ -343,8 +349,8 @@ fn open(path: &Path, limits: Limits, sink: &mut Sink<'_>) -> Result<(), InputErr
         .map_err(|error| error.of_input(&name_of(path)))
 }
 
-/// Reads a file of a folder, where logs, metrics and settings may lie beside the objects: what does
-/// not speak of any object is passed over.
+/// Reads a file found in a directory. Directories may also hold logs, metrics or settings, so a
+/// file that fails to parse is skipped if it has no relevant objects.
 fn open_among_others(path: &Path, limits: Limits, sink: &mut Sink<'_>) -> Result<(), InputError> {
     match open(path, limits, sink) {
         Err(_) if foreign(path) => {
@@ -355,9 +361,11 @@ fn open_among_others(path: &Path, limits: Limits, sink: &mut Sink<'_>) -> Result
     }
 }
 
-/// Whether a file that cannot be read as objects holds none that is of use: each says its
-/// `apiVersion`, or, in lists of old dumps, its `selfLink`. Custom resources in YAML may have fields
-/// twice, where a tool hid their names.
+/// Returns whether a file that failed to parse can be skipped safely.
+///
+/// Every object has an `apiVersion`, or a `selfLink` in old dumps, so a file with neither has no
+/// objects. A file with only unsupported kinds is skipped too: redaction tools can leave duplicate
+/// keys in custom resources.
 fn foreign(path: &Path) -> bool {
     let mut beginning = Vec::new();
     let read = File::open(path).and_then(|file| file.take(BEGINNING).read_to_end(&mut beginning));
@@ -367,8 +375,7 @@ fn foreign(path: &Path) -> bool {
     read.is_ok() && (!speaks || whole && others_alone(&text))
 }
 
-/// Whether all objects of a text in YAML, by themselves or in a list, are of kinds that no rule
-/// reads.
+/// Returns whether YAML text has only kinds that no rule reads, at the top level or in a list.
 fn others_alone(text: &str) -> bool {
     let kinds = text.lines().filter_map(|line| {
         let line = line.strip_prefix("- ").or(line.strip_prefix("  ")).unwrap_or(line);
@@ -380,7 +387,7 @@ fn others_alone(text: &str) -> bool {
         && !kinds.any(|kind| read(kind) || kind.strip_suffix("List").is_some_and(read))
 }
 
-/// Reads an input to its end. Its first character tells the format.
+/// Reads one input to its end. The first significant character selects the JSON or YAML reader.
 fn stream(reader: &mut dyn Read, limits: Limits, sink: &mut Sink<'_>) -> Result<(), InputError> {
     let mut beginning = Vec::new();
     Read::take(&mut *reader, BEGINNING)
@@ -399,20 +406,21 @@ fn stream(reader: &mut dyn Read, limits: Limits, sink: &mut Sink<'_>) -> Result<
         return text(beginning, reader, limits, sink);
     }
     match json::read(TextReader::new(beginning.clone(), &mut *reader), limits, sink) {
-        // What begins with a brace may also be YAML in flow style, or JSON between `---` lines.
+        // Text that starts with a brace may also be flow-style YAML, or JSON documents separated by
+        // `---`.
         Err(error) if whole => text(beginning, io::empty(), limits, sink).map_err(|_| error),
         outcome => outcome,
     }
 }
 
-/// The first character that is neither white nor in a line of comment: people write above a dump
-/// what it is.
+/// Returns the first byte that is not whitespace or part of a comment line. People often add a
+/// comment above a dump.
 fn first(text: &[u8]) -> Option<u8> {
     let mut lines = text.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii_start);
     lines.find_map(|line| line.first().copied().filter(|byte| !matches!(byte, b'#' | b'/')))
 }
 
-/// Reads YAML.
+/// Reads the rest of an input into memory and parses it as YAML.
 fn text(
     mut bytes: Vec<u8>,
     reader: impl Read,
@@ -427,14 +435,14 @@ fn text(
             size(limits.json)
         )));
     }
-    // A parser could take a NUL for the end of the text, and say nothing about the rest.
+    // Reject NUL bytes, because a parser may treat one as the end and silently drop the rest.
     let end = bytes.iter().position(|&byte| byte == 0).unwrap_or(bytes.len());
     let text = std::str::from_utf8(&bytes)
         .map_err(|error| encoding::unknown(&bytes, error.valid_up_to().min(end), Place::START))?;
     if end < text.len() {
         return Err(encoding::unknown(&bytes, end, Place::START));
     }
-    // The parser recurses with large frames, on some systems into a stack of 1 MiB.
+    // The parser recurses with large frames, and the default stack is only 1 MiB on some systems.
     std::thread::scope(|scope| {
         let parser = std::thread::Builder::new()
             .stack_size(YAML_STACK)
@@ -446,7 +454,7 @@ fn text(
     })
 }
 
-/// An input, or a part of it, that is longer than is read.
+/// Builds the error for an exceeded size limit.
 fn over(what: &str, limit: u64) -> InputError {
     InputError::new(format!("over the limit of {} for one {what}", size(limit)))
 }
@@ -463,7 +471,8 @@ fn io_error(error: &io::Error) -> InputError {
     }
 }
 
-/// A field of a wrong type in an object, whose kind its list may have told.
+/// Builds the error for a field of the wrong type. `kind` names the object if it has no `kind`
+/// field, as in a typed list.
 fn wrong_type(object: &Node, kind: Option<Kind>, mismatch: &Mismatch) -> InputError {
     let metadata = object.get("metadata");
     let part = |name| plain(metadata.map_or("", |metadata| metadata.text(name)));
@@ -489,7 +498,7 @@ fn wrong_type(object: &Node, kind: Option<Kind>, mismatch: &Mismatch) -> InputEr
     InputError::new(format!("{what}: {mismatch}")).with_hint(hint)
 }
 
-/// Whether an input held anything of use.
+/// Fails if an input was empty or had only unsupported kinds.
 fn useful(tally: &Tally) -> Result<(), InputError> {
     if tally.documents == 0 {
         return Err(
@@ -525,13 +534,13 @@ fn capture_hint() -> String {
     )
 }
 
-/// What decides most drains.
+/// The kinds that determine the outcome of most drains.
 pub const MOST: [Kind; 3] = [Kind::Node, Kind::Pod, Kind::PodDisruptionBudget];
 
-/// The command that captures all objects of the kinds.
+/// Returns the kubectl command that captures all objects of `kinds`.
 ///
-/// With every kind captured and no error printed, `-f cluster.yaml --complete` reads it: without
-/// `--complete` a kind that has no objects stays unread, as kubectl leaves no trace of it.
+/// If the command covers every kind and prints no error, its output can be read with `-f
+/// cluster.yaml --complete`. Without `--complete`, a kind with no objects counts as not read.
 pub fn capture_command(kinds: &[Kind]) -> String {
     capture(kinds, "cluster.yaml")
 }

@@ -1,4 +1,5 @@
-//! A parsed value that knows where it came from, and can tell which field has the wrong type.
+//! A parsed YAML or JSON value with source positions. Its deserializer reports the path and
+//! position of a field with the wrong type.
 
 use std::fmt;
 use std::ops::Range;
@@ -13,7 +14,7 @@ use serde_saphyr::Spanned;
 
 use crate::cluster::input_error::plain;
 
-/// A value and its place, counted from the start of the parsed text; zero where that is not known.
+/// A value with its line and column in the parsed text. Both are zero if unknown.
 #[derive(Clone, Debug)]
 pub(super) struct Node {
     pub(super) line: u64,
@@ -26,7 +27,7 @@ pub(super) enum Data {
     Null,
     Bool(bool),
     Number(Number),
-    /// A number in YAML that no float can hold, and the bytes that it was parsed from.
+    /// A YAML number that overflows `f64`, with its byte range in the source.
     Infinite(Range<usize>),
     Text(String),
     List(Vec<Node>),
@@ -34,7 +35,7 @@ pub(super) enum Data {
 }
 
 impl Node {
-    /// A field of an object.
+    /// Returns a field, if this is an object.
     pub(super) fn get(&self, name: &str) -> Option<&Node> {
         match &self.data {
             Data::Object(fields) => {
@@ -44,7 +45,7 @@ impl Node {
         }
     }
 
-    /// A field of an object, if it is text.
+    /// Returns a string field, or an empty string if it is missing or has another type.
     pub(super) fn text(&self, name: &str) -> &str {
         match self.get(name).map(|node| &node.data) {
             Some(Data::Text(text)) => text,
@@ -52,9 +53,8 @@ impl Node {
         }
     }
 
-    /// Turns back into text what looks like a number with an exponent beyond all bounds, such as
-    /// the commit `6e87543`: kubectl prints such text without quotes. `text` is what the value was
-    /// parsed from.
+    /// Converts overflowing numbers in exponent notation back to strings. kubectl prints a string
+    /// such as the commit hash `6e87543` without quotes. `text` is the source of this value.
     pub(super) fn restore_text(&mut self, text: &str) {
         match &mut self.data {
             Data::Infinite(bytes) => {
@@ -72,7 +72,7 @@ impl Node {
         }
     }
 
-    /// Whether a field, however deep, has the character in its name.
+    /// Returns whether any key, at any depth, contains `character`.
     pub(super) fn has_field(&self, character: char) -> bool {
         match &self.data {
             Data::List(items) => items.iter().any(|item| item.has_field(character)),
@@ -94,7 +94,7 @@ impl Node {
         }
     }
 
-    /// What it is, in words.
+    /// Describes the value for an error message.
     fn description(&self) -> String {
         match &self.data {
             Data::Null => "nothing".to_owned(),
@@ -210,17 +210,17 @@ impl<'de> Visitor<'de> for DataVisitor {
     }
 }
 
-/// A step from a value into it.
+/// One segment of the path to a nested value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Step {
     Field(String),
     Index(usize),
 }
 
-/// A field of a wrong type.
+/// The error for a field with the wrong type.
 #[derive(Debug)]
 pub(super) struct Mismatch {
-    /// The way to the field, the last step first.
+    /// The path to the field, innermost segment first.
     pub(super) steps: Vec<Step>,
     /// Line and column, as in [`Node`].
     pub(super) place: (u64, u64),
@@ -229,13 +229,13 @@ pub(super) struct Mismatch {
 }
 
 impl Mismatch {
-    /// Whether text was expected where something that is not text, list or object was found.
+    /// Returns whether a string was expected and another scalar was found, which quoting would fix.
     pub(super) fn wants_text(&self) -> bool {
         self.expected == "text"
             && !matches!(self.found.as_deref(), Some("a list" | "an object" | "nothing"))
     }
 
-    /// Completes what the failing value could not know: itself.
+    /// Records the offending value and its position, unless a nested value already did.
     fn about(mut self, node: &Node) -> Self {
         if self.found.is_none() {
             self.found = Some(node.description());

@@ -1,4 +1,5 @@
-//! Where the objects of an input go, whatever its format.
+//! Classifies parsed documents and list items, and adds them to the listings. The JSON and YAML
+//! readers both feed a [`Sink`].
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -13,14 +14,14 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::kubeadm::ConfigMap;
 use crate::cluster::listings::Listings;
 
-/// What a document must have.
+/// Hint for a document that is not a Kubernetes object.
 pub(super) const EVERY_DOCUMENT: &str =
     "every document needs apiVersion and kind, as `kubectl get … -o yaml` prints them";
 
-/// Lists inside lists beyond which nothing that was meant to be read is.
+/// Maximum depth of nested lists. Real captures stay far below it.
 const NESTED_LISTS: u32 = 8;
 
-/// What tells an object's kind; `null` is as good as absent.
+/// An object's `apiVersion` and `kind`. A `null` value counts as absent.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub(super) struct Head {
@@ -41,7 +42,7 @@ impl Head {
         self.kind().is_empty() && self.api_version().is_empty()
     }
 
-    /// What the first two fields of JSON text say.
+    /// Reads `apiVersion` and `kind` from the first two fields of a JSON object.
     fn leading(text: &str) -> Self {
         struct Leading<'a>(&'a mut Head);
         impl<'de> Visitor<'de> for Leading<'_> {
@@ -63,13 +64,13 @@ impl Head {
             }
         }
         let mut head = Self::default();
-        // That the object goes on is an error to the parser, and all that there is to say.
+        // Stopping early makes the parser fail, but `head` is already filled in.
         let _ = serde_json::Deserializer::from_str(text).deserialize_map(Leading(&mut head));
         head
     }
 }
 
-/// What tells whether a list is whole.
+/// The list fields that reveal whether a list is complete.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
 struct ListFrame {
@@ -87,15 +88,15 @@ struct ListMeta {
 }
 
 impl ListMeta {
-    /// The field that says that the server has more of the list.
+    /// Returns the name of the field that marks this list as one page of a longer list, if any.
     fn goes_on(&self) -> Option<&'static str> {
         let next = self.next.as_ref().is_some_and(|next| !next.is_empty());
         next.then_some("continue").or((self.remaining > Some(0)).then_some("remainingItemCount"))
     }
 }
 
-/// What tells the kind of an object that does not say it: client libraries leave it out of the items
-/// of a list.
+/// Fields that identify the kind of an object without a `kind` field. Client libraries omit that
+/// field from list items.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
 struct Shape {
@@ -136,34 +137,34 @@ impl Shape {
     }
 }
 
-/// An object as text or as a parsed value.
+/// An object in either representation: JSON text or a parsed YAML value.
 pub(super) trait Item: Sized {
-    /// Reads a part of it.
+    /// Deserializes the fields that `T` declares.
     fn part<T: DeserializeOwned>(&self) -> Result<T, InputError>;
 
-    /// Adds it to the listing of its kind.
+    /// Adds the object to the listing of `kind`.
     fn load(self, kind: Kind, listings: &mut Listings) -> Result<(), InputError>;
 
-    /// Feeds the sink with the list that it is.
+    /// Treats the object as a list, and feeds it to the sink.
     fn list(self, sink: &mut Sink<'_>) -> Result<(), InputError>;
 
-    /// Puts its place on an error about it.
+    /// Attaches the object's position to an error.
     fn blame(&self, error: InputError) -> InputError;
 }
 
-/// What is known of the list around an item.
+/// What is known about the list that contains an item.
 #[derive(Clone, Debug)]
 pub(super) enum Around {
-    /// No list, or one whose items say what they are.
+    /// No list, or a generic list whose items have their own `kind`.
     Nothing,
-    /// A list of one kind, whose items need not say it.
+    /// A typed list such as `PodList`, whose items may omit `kind`.
     Typed(Head),
-    /// The list has not said yet what it is.
+    /// The list's `apiVersion` or `kind` has not been read yet.
     Unknown,
 }
 
 impl Around {
-    /// What a list's head, as far as it was read, says of its items.
+    /// Derives the context for a list's items from the part of its header read so far.
     pub(super) fn of(head: &Head) -> Self {
         match head.kind().strip_suffix("List") {
             _ if head.kind().is_empty() || head.api_version().is_empty() => Self::Unknown,
@@ -176,7 +177,7 @@ impl Around {
     }
 }
 
-/// What an object turned out to be.
+/// The classification of a document or list item.
 enum Class {
     Known(Kind),
     List(Option<Kind>),
@@ -210,14 +211,14 @@ fn classify(head: &Head) -> Result<Class, InputError> {
     })
 }
 
-/// Two snapshots in one question.
+/// Builds the error for inputs with more than one saved snapshot.
 pub(super) fn two_snapshots() -> InputError {
     InputError::new("a second snapshot: only one can say what was read, and when")
         .with_hint("give one snapshot, with or without other files")
 }
 
-/// What tells a list of `kubectl cluster-info dump` up to 1.13, which wrote neither kind nor
-/// apiVersion, and its fields as Go names them.
+/// Fields that identify a list from `kubectl cluster-info dump` 1.13 or older. Those versions wrote
+/// no `kind` or `apiVersion`, and used Go's field names.
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 struct OldDump {
@@ -234,41 +235,41 @@ fn old_dump() -> InputError {
         )
 }
 
-/// What an input held.
+/// A summary of the contents of one input.
 #[derive(Debug, Default)]
 pub(super) struct Tally {
-    /// Documents that are not empty.
+    /// Number of non-empty documents.
     pub(super) documents: u32,
-    /// Objects of known kinds.
+    /// Number of objects of supported kinds.
     pub(super) known: usize,
-    /// Objects of other kinds.
+    /// Number of objects of each unsupported kind.
     pub(super) others: BTreeMap<String, usize>,
-    /// Kinds that an object or a typed list stated, even an empty one.
+    /// Kinds that appeared as an object or as a typed list, even an empty one.
     pub(super) stated: BTreeSet<Kind>,
-    /// What was in lists, and what was not.
+    /// How the objects were grouped into lists.
     pub(super) held: Held,
-    /// Documents and files of a folder that are no Kubernetes objects.
+    /// Number of skipped documents and files in a directory.
     pub(super) foreign: usize,
-    /// What a snapshot says of its objects.
+    /// The header of a saved snapshot.
     pub(super) saved: Option<saved::Frame>,
-    /// The address of the API in kubeadm's configuration.
+    /// kubeadm's `controlPlaneEndpoint`.
     pub(super) endpoint: Option<String>,
 }
 
-/// Takes objects in.
+/// Receives the documents of one input.
 pub(super) struct Sink<'a> {
     pub(super) listings: &'a mut Listings,
     pub(super) tally: Tally,
-    /// Whether the present input is a folder, where other things may lie beside the objects.
+    /// Whether the input is a directory, which may contain unrelated files.
     pub(super) folder: bool,
     nesting: u32,
-    /// Whether the present document has items that are no objects.
+    /// Whether the current document has items that are not Kubernetes objects.
     passed_over: bool,
-    /// Kinds of the objects of the present document.
+    /// Kinds of the objects in the current document.
     loaded: BTreeSet<Kind>,
-    /// The kind of the present document's objects, where it is a list that states one.
+    /// The item kind of the current document, if it is a typed list.
     typed: Option<Kind>,
-    /// How many objects of each kind the documents before it had.
+    /// Number of objects of each kind before the current document.
     before: BTreeMap<Kind, usize>,
 }
 
@@ -286,8 +287,8 @@ impl<'a> Sink<'a> {
         }
     }
 
-    /// Takes a whole document; `items` are those of a list's items that were held back, if it had a
-    /// list of items.
+    /// Processes a fully read document. For a list, `items` holds the items that were deferred
+    /// until the list's kind was known.
     pub(super) fn document<I: Item>(
         &mut self,
         document: I,
@@ -304,7 +305,7 @@ impl<'a> Sink<'a> {
         Ok(())
     }
 
-    /// Notes what the document held that ends here.
+    /// Records the summary of the document that just ended.
     pub(super) fn end_of_document(&mut self, list: bool) {
         let kinds = std::mem::take(&mut self.loaded);
         self.tally.foreign += usize::from(std::mem::take(&mut self.passed_over));
@@ -321,14 +322,14 @@ impl<'a> Sink<'a> {
         }
     }
 
-    /// The node to which all pods of the present document are bound, if it is one.
+    /// Returns the node of the current document's pods, if they all share one.
     fn only_node(&self) -> Option<String> {
         let mut pods = self.listings.pods.seen().iter().skip(self.before[&Kind::Pod]);
         let first = pods.next()?.node()?;
         pods.all(|pod| pod.node() == Some(first)).then(|| first.to_owned())
     }
 
-    /// The namespace in which all objects of the present document lie, if it is one.
+    /// Returns the namespace of the current document's objects, if they all share one.
     fn only_namespace(&self, kinds: &BTreeSet<Kind>) -> Option<String> {
         let namespaced = kinds.iter().filter(|kind| kind.info().namespaced);
         let mut metas =
@@ -344,7 +345,8 @@ impl<'a> Sink<'a> {
             return Err(document.blame(old_dump()));
         }
         let says_its_kind = !head.kind().is_empty() && !head.api_version().is_empty();
-        // Where its items are objects, it was cut.
+        // Skip unrelated documents in a directory. One that already yielded objects is a truncated
+        // list, and fails below.
         if self.folder && !says_its_kind && self.loaded.is_empty() {
             self.tally.foreign += 1;
             return Ok(());
@@ -390,8 +392,8 @@ impl<'a> Sink<'a> {
                         document.blame(error.with_hint("capture the whole list, without a limit"))
                     );
                 }
-                // The name of the field may be written with escapes, which JSON's scanner does not
-                // look through.
+                // The JSON scanner misses an `items` key that is written with escapes. Fail instead
+                // of silently dropping those items.
                 if frame.items.is_some_and(|items| !items.is_empty()) {
                     return Err(document.blame(
                         InputError::new("a list whose items were not found")
@@ -416,7 +418,7 @@ impl<'a> Sink<'a> {
         }
     }
 
-    /// Counts an object of another kind. Of ConfigMaps kubeadm's is looked at.
+    /// Counts an object of an unsupported kind, and extracts the endpoint from kubeadm's ConfigMap.
     fn other<I: Item>(&mut self, head: &Head, object: &I) {
         if head.kind() == "ConfigMap"
             && let Ok(config) = object.part::<ConfigMap>()
@@ -427,9 +429,12 @@ impl<'a> Sink<'a> {
         *self.tally.others.entry(head.kind().to_owned()).or_default() += 1;
     }
 
-    /// Takes the item of a list with which JSON text begins, and gives its length. Nothing where it
-    /// is not whole, has a fault, or does not begin as objects of `kubectl` and of the API server
-    /// do: with what it is, if it says that.
+    /// Fast path: loads the list item at the start of JSON `text` in one pass, and returns its
+    /// length.
+    ///
+    /// Returns `None` if the item is incomplete or invalid, or if neither its first two fields nor
+    /// its list give a supported kind. Output of kubectl and the API server always meets the last
+    /// condition.
     pub(super) fn first(&mut self, text: &str, around: &Around) -> Option<usize> {
         let mut head = Head::leading(text);
         if let Around::Typed(typed) = around
@@ -444,7 +449,7 @@ impl<'a> Sink<'a> {
         Some(length)
     }
 
-    /// Takes an item of a list. Gives it back where the list must first say what it is.
+    /// Processes a list item. Returns it if it must wait until the list's kind is known.
     pub(super) fn item<I: Item>(
         &mut self,
         item: I,
@@ -459,7 +464,7 @@ impl<'a> Sink<'a> {
             }
         }
         let class = match classify(&head) {
-            // Such as the APIs that a server has, which collectors save beside its objects.
+            // Support bundles also store lists of other things, such as API discovery data.
             Err(_) if self.folder => {
                 self.passed_over = true;
                 return Ok(None);

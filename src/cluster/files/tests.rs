@@ -10,7 +10,7 @@ mod as_saved;
 
 const POD: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: a, namespace: x}\n";
 
-/// Reads a text as one input.
+/// Reads `content` as a single input.
 fn load(content: impl AsRef<[u8]>) -> Result<Snapshot, InputError> {
     load_within(content, Limits::DEFAULT)
 }
@@ -22,7 +22,7 @@ fn load_within(content: impl AsRef<[u8]>, limits: Limits) -> Result<Snapshot, In
     read_within(&[path], false, limits).map_err(|error| error.of_input("in.yaml"))
 }
 
-/// Reads a text that is said to hold the whole cluster.
+/// Reads `content` with `--complete`.
 fn claimed(content: &str) -> Snapshot {
     let file = tempfile::NamedTempFile::new().unwrap();
     fs::write(file.path(), content).unwrap();
@@ -38,7 +38,7 @@ fn pods(snapshot: &Snapshot) -> Vec<String> {
         .collect()
 }
 
-/// The error's text and hint, as a user sees them.
+/// Returns the error message and hint that the user would see.
 fn fault(content: impl AsRef<[u8]>) -> String {
     let error = load(content).unwrap_err();
     format!("{error}\nhint: {}", error.hint().unwrap_or_default())
@@ -79,7 +79,7 @@ fn json_in_every_shape() {
             r#"{{"kind":"Pod","apiVersion":"v1","metadata":{{"name":"{name}","namespace":"x\"}}]"}}}}"#
         )
     };
-    // Too long to be read again as YAML, should JSON's reader fail.
+    // Pad the input, so that the YAML fallback cannot hide a failure of the JSON reader.
     let names = |text: String| {
         load(text + &" ".repeat(2 << 20)).map(|snapshot| {
             snapshot.pods.seen().iter().map(|pod| pod.metadata.name.clone()).collect::<Vec<_>>()
@@ -151,7 +151,7 @@ fn what_was_appended_is_read() {
         (snapshot.nodes.seen().len(), pods(&snapshot)),
         (1, vec!["x/a".to_owned(), "x/b".to_owned()])
     );
-    // Fields of flow style may stand at the margin, as many as there are.
+    // In flow style, any number of `apiVersion` keys may start a line.
     let flow = "{\napiVersion: v1, kind: List, items: [{\napiVersion: v1, kind: Pod, metadata: \
         {name: a, namespace: x}}]}\n";
     assert_eq!(pods(&load(flow).unwrap()), ["x/a"]);
@@ -168,7 +168,7 @@ fn what_was_appended_is_read() {
     "#);
 }
 
-/// What `kubectl cluster-info dump` prints of a cluster with two nodes, a namespace at a time.
+/// Builds the output of `kubectl cluster-info dump` for a cluster with two nodes.
 fn dump(namespaces: &[&str], yaml: bool) -> Vec<u8> {
     let object = |text: &str| format!("{}{text}\n", if yaml { "---\n" } else { "" });
     let mut text = object(
@@ -204,7 +204,7 @@ fn a_dump_is_read_without_its_logs() {
         let every = load(dump(&["default", "kube-node-lease", "kube-public", "kube-system"], yaml))
             .unwrap();
         assert_eq!(every.pods.on_node("n").unwrap().count(), 4);
-        // What it holds without `--all-namespaces` does not tell what runs on a node.
+        // Without `--all-namespaces`, a dump does not cover the pods of a node.
         let some = load(dump(&["default", "kube-system"], yaml)).unwrap();
         assert_eq!(
             some.pods.on_node("n").map(Iterator::count).unwrap_err().reason,
@@ -281,7 +281,7 @@ fn what_a_chat_or_an_old_editor_left_is_named() {
         |                    ^
     hint: there are typographic quotes, as a chat or a word processor writes them: replace them with " or '
     "#);
-    // Within text it is what it is.
+    // The same characters are allowed inside a string.
     assert_eq!(
         pods(&load(format!("{POD}spec:\n  x: |\n    a\u{a0}b: c\n    \u{a0} d: e\n")).unwrap()),
         ["x/a"]
@@ -338,7 +338,7 @@ fn files_that_contradict_themselves() {
             "name: a, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: r}]"
         )
     );
-    // What objects name is in the cluster: it was not captured, whatever is claimed.
+    // A kind that objects refer to was not captured, despite `--complete`.
     let lacking = |text: &str, kind| {
         let objects = claimed(text).objects;
         let missing = objects.coverage(kind).find_map(|(_, outcome)| outcome.clone().err());
@@ -352,7 +352,7 @@ fn files_that_contradict_themselves() {
     );
     assert_eq!(lacking(&mounts, Kind::PersistentVolumeClaim), Some(Reason::NotWhole));
     assert_eq!(lacking(POD, Kind::PersistentVolumeClaim), None);
-    // That one is gone among others, or that a list says there are none, is no contradiction.
+    // One missing owner among others, or an empty typed list, is not a contradiction.
     assert_eq!(
         whole(&format!("{owned}{{apiVersion: apps/v1, kind: ReplicaSet, metadata: {{name: s}}}}")),
         Ok(())
@@ -406,7 +406,8 @@ fn fields_may_be_missing_null_or_unknown() {
         .map(|(key, value)| format!("{key}={value}"))
         .collect();
     assert_eq!(labels, ["1=d", "a=19e5", "b=true", "c=yes"]);
-    // What kubectl prints without quotes, as its YAML library reads it back as text.
+    // kubectl prints these strings without quotes, because its YAML library reads them back as
+    // strings.
     for bare in [
         "inf",
         "nan",
@@ -479,7 +480,8 @@ fn pods_of_one_namespace_do_not_tell_what_a_node_has() {
 
     assert_eq!(on_node(format!("{node}{}{}", pod("app"), pod("kube-system"))), Ok(2));
     assert_eq!(on_node(format!("{node}{}{elsewhere}", pod("app"))), Ok(1));
-    // Where no kubelet reports, it may be all there is; a typed list says so.
+    // Without kubelets, one namespace may be the whole cluster. A typed list also counts as
+    // complete.
     assert_eq!(
         on_node(format!(
             "---\n{{apiVersion: v1, kind: Node, metadata: {{name: n}}}}\n{}",
@@ -493,8 +495,8 @@ fn pods_of_one_namespace_do_not_tell_what_a_node_has() {
     );
 }
 
-/// A cluster with pods in two namespaces, as `kubectl get -A` lists it, and what `kubectl get -n
-/// NAMESPACE` lists of one.
+/// Builds `kubectl get -A` output with pods in two namespaces, followed by `kubectl get -n
+/// NAMESPACE` output for `more`.
 fn listed(more: &str) -> String {
     let pod = |namespace: &str| {
         format!(
@@ -523,7 +525,7 @@ fn a_list_of_one_namespace_is_no_list_of_all() {
         load(listed(set)).unwrap().replica_sets.in_namespace("kube-system").unwrap().len(),
         1
     );
-    // A single object, as of a manifest, and a list of several namespaces, stand for all.
+    // A single object, or a list that spans namespaces, covers the whole kind.
     assert_eq!(elsewhere(&format!("{}---\n{set}\n", listed(""))), Ok(0));
     let other = set.replace("name: r, namespace: kube-system", "name: s, namespace: app");
     assert_eq!(elsewhere(&listed(&format!("{set}, {other}"))), Ok(1));
@@ -866,7 +868,7 @@ fn broken_inputs_say_where_and_why() {
 fn no_list_is_lost_for_how_its_items_are_spelt() {
     let list = r#"{"apiVersion": "v1", "kind": "PodList", "\u0069tems": [{}]}"#;
     assert_eq!(load(list).unwrap().pods.seen().len(), 1);
-    // Too long to be read again as YAML.
+    // Pad the input, so that it is too long for the YAML fallback.
     let error = load(format!("{list}{}", " ".repeat(2 << 20))).unwrap_err();
     assert_eq!(error.what, "a list whose items were not found");
 }
@@ -939,7 +941,7 @@ fn bombs_end_at_once() {
             assert!(load(&text).is_err());
         }
     }
-    // Each anchor is deep by itself and holds the one before.
+    // Each anchor is deeply nested and contains the previous one.
     let mut deep = "apiVersion: v1\nkind: Pod\nmetadata:\n  a0: &a0 x\n".to_owned();
     for level in 1..60 {
         writeln!(
@@ -994,8 +996,7 @@ fn the_capture_command_names_resources() {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 400, failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
-    /// Whatever is done to an input, it loads or fails, and says so on a line without control
-    /// characters.
+    /// A mutated input either loads, or fails with a message that has no control characters.
     #[test]
     fn nothing_panics(json in any::<bool>(), changes in prop::collection::vec((any::<prop::sample::Index>(), any::<u8>(), 0_u8..4), 0..8), end in any::<prop::sample::Index>()) {
         let text = if json {
@@ -1030,7 +1031,7 @@ proptest! {
     }
 }
 
-/// What a `kubectl get` of two nodes with kubelets leaves, and a list of pods for each text.
+/// Builds a capture with two nodes that have kubelets, and one pod list per entry of `lists`.
 fn captured(lists: &[&str]) -> String {
     let node = |name: &str| {
         format!(
@@ -1042,7 +1043,7 @@ fn captured(lists: &[&str]) -> String {
     format!("{}{}{}", node("n"), node("m"), lists.join("\n---\n"))
 }
 
-/// A pod of a DaemonSet, as an item of a list.
+/// Builds a DaemonSet pod as a list item.
 fn daemon(namespace: &str, node: &str) -> String {
     format!(
         "{{apiVersion: v1, kind: Pod, metadata: {{name: d-{node}, namespace: {namespace}, \
@@ -1063,7 +1064,7 @@ fn a_capture_of_some_pods_is_not_taken_for_all() {
     };
     let (dns, sdn) =
         (pod_list(&[daemon("dns", "n"), daemon("dns", "m")]), pod_list(&[daemon("sdn", "n")]));
-    // A must-gather has a list for each namespace that it was told to look at.
+    // A must-gather has one list for each selected namespace.
     let inspected = captured(&[&dns, &sdn]);
     for complete in [false, true] {
         assert_eq!(reach(&inspected, complete), Err(Reason::OneNamespace));
@@ -1082,7 +1083,7 @@ fn a_capture_of_some_pods_is_not_taken_for_all() {
         reach(&bundle(&["default", "dns", "sdn", "shop"]), false),
         Err(Reason::OneNamespace)
     );
-    // Single pods, all of them OpenShift's, are those of an Insights archive.
+    // Individual pods that are all in OpenShift's namespaces indicate an Insights archive.
     let single = ["openshift-dns", "openshift-sdn"].map(|namespace| daemon(namespace, "n"));
     let single = captured(&[&single[0], &single[1], &daemon("openshift-dns", "m")]);
     assert_eq!(reach(&single, false), Err(Reason::OneNamespace));
@@ -1108,7 +1109,7 @@ fn a_dump_is_whole_whichever_namespace_is_empty() {
     for lists in [[&empty, &full, &empty, &full], [&full, &empty, &empty, &full]] {
         let parts: Vec<&str> = lists.iter().flat_map(|list| [events, list.as_str()]).collect();
         assert_eq!(load(captured(&parts)).unwrap().pods.all().unwrap().len(), 2);
-        // It has no budgets, whatever is claimed.
+        // A dump never includes PDBs, even with `--complete`.
         let claimed = claimed(&captured(&parts));
         assert!(claimed.budgets.all().is_err() && claimed.stateful_sets.all().is_err());
         assert!(load(captured(&parts[..4])).unwrap().pods.all().is_err());
@@ -1144,7 +1145,7 @@ fn a_folder_may_hold_other_things() {
     write("empty.yaml", "");
     let snapshot = read(&[directory.path().to_owned()], false).unwrap();
     assert_eq!((snapshot.pods.seen().len(), snapshot.passed_over), (1, 4));
-    // What speaks of objects and cannot be read may hold some.
+    // A broken file with an `apiVersion` may hold objects, so it is not skipped.
     write("cut.json", "{\"apiVersion\": \"v1\", \"kind\": \"PodList\", \"items\": [{");
     assert!(read(&[directory.path().to_owned()], false).is_err());
 }
@@ -1152,7 +1153,7 @@ fn a_folder_may_hold_other_things() {
 #[test]
 fn lines_above_a_dump_are_passed_over() {
     let pods = r#"{"apiVersion": "v1", "kind": "PodList", "items": [{"metadata": {"name": "a"}}]}"#;
-    // Bytes that are no text stand in logs alone, which only JSON's reader takes.
+    // Only the logs contain invalid UTF-8, and only the JSON reader tolerates it.
     let dump = [b"# kubectl cluster-info dump\n\n".to_vec(), dump(&["app"], false)].concat();
     assert_eq!(load(dump).unwrap().pods.seen().len(), 1);
     assert_eq!(pods_of(&format!("# mine\n{pods}\n# the end\n")), 1);

@@ -1,4 +1,4 @@
-//! Text in UTF-8, read piece by piece.
+//! A buffered UTF-8 reader.
 
 use std::io::Read;
 
@@ -6,33 +6,34 @@ use super::encoding;
 use crate::cluster::input_error::InputError;
 use crate::cluster::position::Place;
 
-/// Bytes that are read at once.
+/// Number of bytes per read.
 const PIECE: u64 = 1 << 20;
 
-/// Reads text. That it is text is checked once, for all who look at it later.
+/// Reads text in chunks and validates it once, so that callers can work with `&str`.
 pub(super) struct TextReader<R> {
     reader: R,
     text: String,
-    /// How much of the text was taken.
+    /// Number of bytes of `text` already consumed.
     taken: usize,
-    /// Bytes after it: a character that is not whole yet, or no text at all.
+    /// Bytes after `text`: an incomplete character or invalid UTF-8.
     rest: Vec<u8>,
-    /// Whether blanks stand for what is no text, as nobody looks at it.
+    /// Whether invalid UTF-8 is replaced with spaces. Used for text that is skipped anyway.
     lenient: bool,
 }
 
 impl<R: Read> TextReader<R> {
-    /// Begins with what was read before.
+    /// Creates a reader that yields `beginning` before the contents of `reader`.
     pub(super) fn new(beginning: impl Into<Vec<u8>>, reader: R) -> Self {
         Self { reader, text: String::new(), taken: 0, rest: beginning.into(), lenient: false }
     }
 
-    /// Whether what is no text is read as blanks from now on, instead of being an error.
+    /// Sets whether invalid UTF-8 is replaced with spaces instead of causing an error.
     pub(super) fn lenient(&mut self, lenient: bool) {
         self.lenient = lenient;
     }
 
-    /// The text that comes next, at least a character; none at the end. `place` is where it stands.
+    /// Returns the unconsumed text, and refills the buffer if needed. The result is empty only at
+    /// the end of the input. `place` is the current position, for errors.
     pub(super) fn fill(&mut self, place: Place) -> Result<&str, InputError> {
         if self.taken >= self.text.len() {
             let mut bytes = std::mem::take(&mut self.text).into_bytes();
@@ -60,13 +61,13 @@ impl<R: Read> TextReader<R> {
         Ok(self.text.get(self.taken..).unwrap_or_default())
     }
 
-    /// Moves over so many bytes of the text that comes next.
+    /// Marks `bytes` bytes as consumed.
     pub(super) fn consume(&mut self, bytes: usize) {
         self.taken += bytes;
     }
 }
 
-/// Puts blanks in place of bytes that are no text; a character that is cut at the end stays.
+/// Replaces invalid UTF-8 with spaces, but keeps an incomplete character at the end.
 fn blank(bytes: &mut [u8]) {
     let mut start = 0;
     while let Err(error) = str::from_utf8(&bytes[start..]) {

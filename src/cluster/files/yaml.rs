@@ -1,4 +1,4 @@
-//! YAML: documents one at a time, lists item by item.
+//! Reads YAML one document at a time, and lists one item at a time.
 
 use std::fmt;
 use std::ops::Range;
@@ -19,18 +19,18 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
 use crate::cluster::position::Place;
 
-/// Nesting of a document; serde_json's limit for JSON, and well above what the API server's types
+/// Maximum nesting depth. It equals serde_json's limit, and is well above what Kubernetes types
 /// need.
 const DEPTH: usize = 128;
 
-/// Values that aliases may add to a document: hand-written anchors stay far below, bombs end at
-/// once.
+/// Maximum number of events that aliases may expand to in one document. Handwritten anchors stay
+/// far below it, while a "billion laughs" input fails quickly.
 const REPLAYED: usize = 200_000;
 
-/// A space that is none to YAML.
+/// The no-break space, which YAML does not treat as whitespace.
 const NO_BREAK: char = '\u{a0}';
 
-/// Reads all documents.
+/// Feeds all documents in `text` to the sink.
 pub(super) fn read(text: &str, sink: &mut Sink<'_>) -> Result<(), InputError> {
     let documents = documents(text);
     let mut line = (0_u32, 0);
@@ -50,18 +50,17 @@ fn newlines(text: &str) -> u32 {
     u32::try_from(text.bytes().filter(|&byte| byte == b'\n').count()).unwrap_or(u32::MAX)
 }
 
-/// Cuts at document markers, leaving out documents without content, and a container's logs in a
-/// dump. At the beginning of a line a marker is one even within quotes and blocks (YAML 1.2,
-/// 9.1.2), so lines suffice.
+/// Splits text into documents, and drops empty ones and the container logs of a cluster dump.
 ///
-/// A second `apiVersion` there begins a document, too: kubectl prints no marker, and is appended to
-/// a file again and again.
+/// Scanning lines is enough, because a marker at the start of a line counts even inside quoted and
+/// block scalars (YAML 1.2, 9.1.2). A second top-level `apiVersion` also starts a document, because
+/// kubectl prints no marker and people append its output to one file.
 fn documents(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let (mut start, mut offset) = (0, 0);
     let (mut marked, mut content) = (false, false);
-    // Whether the document is in flow style, where fields may begin a line; whether it has its
-    // apiVersion; and whether this is within logs.
+    // `flow`: the document is in flow style, so nested keys may start a line. `versioned`: its
+    // `apiVersion` was seen. `logs`: the line is inside container logs.
     let (mut flow, mut versioned, mut logs) = (false, false, false);
     for line in text.split_inclusive('\n') {
         let end = offset + line.len();
@@ -120,7 +119,7 @@ fn options() -> Options {
         budget: serde_saphyr::budget! {
             max_depth: DEPTH,
             flow_nesting_limit: DEPTH,
-            // The input's size bounds what it holds itself; aliases are what could multiply it.
+            // The input size limit already bounds these. Only aliases can amplify the input.
             max_events: usize::MAX,
             max_nodes: usize::MAX,
             max_total_scalar_bytes: usize::MAX,
@@ -134,8 +133,8 @@ fn options() -> Options {
     }
 }
 
-/// Reads a document. No-break spaces lead to many errors, or to fields that nobody reads: they are
-/// named themselves.
+/// Reads one document. If it fails and has misplaced no-break spaces, reports those instead,
+/// because they cause misleading errors and unrecognized keys.
 fn document(text: &str, start: Place, sink: &mut Sink<'_>) -> Result<(), InputError> {
     parse(text, start, sink).map_err(|error| no_break(text, start).unwrap_or(error))
 }
@@ -159,7 +158,7 @@ fn parse(text: &str, start: Place, sink: &mut Sink<'_>) -> Result<(), InputError
     sink.document(whole, items)
 }
 
-/// What the parser refused, in our words where it would speak of its options.
+/// Converts a parser error into an input error. Rewords messages that would mention parser options.
 fn syntax(error: &serde_saphyr::Error, text: &str, start: Place) -> InputError {
     let mut cause = error.without_snippet();
     while let Error::AliasError { error, .. } = cause {
@@ -198,7 +197,7 @@ fn syntax(error: &serde_saphyr::Error, text: &str, start: Place) -> InputError {
         .location()
         .filter(|location| location.line() > 0)
         .map_or(start, |location| start.plus(location.line(), location.column()));
-    // The parser notices what is wrong at its line, or at one beside it.
+    // The cause may be on the reported line or on an adjacent one.
     let lines = text.lines().skip((place.line - start.line).saturating_sub(1) as usize).take(3);
     let wrong = match lines.filter_map(foreign).next() {
         Some(hint) => wrong.with_hint(hint),
@@ -213,8 +212,7 @@ fn syntax(error: &serde_saphyr::Error, text: &str, start: Place) -> InputError {
     wrong.at(place).showing(text, start)
 }
 
-/// What does not belong into YAML, but is in a line that went through an editor, a chat or a web
-/// page.
+/// Returns a hint if the line has an artifact of an editor, a chat or a web page.
 fn foreign(line: &str) -> Option<&'static str> {
     let line = line.trim_start_matches([' ', '-']);
     if line.starts_with('\t') {
@@ -231,7 +229,7 @@ fn foreign(line: &str) -> Option<&'static str> {
     }
 }
 
-/// The first line that is indented with a no-break space, or has one between a field and its value.
+/// Returns an error for the first line with a no-break space in its indentation or after its key.
 fn no_break(text: &str, start: Place) -> Option<InputError> {
     let (index, line) = text.lines().enumerate().find(|(_, line)| {
         let field = line.trim_start_matches([' ', '-']);
@@ -248,22 +246,22 @@ fn no_break(text: &str, start: Place) -> Option<InputError> {
     Some(error.showing(text, start))
 }
 
-/// Whether a line of a document holds nothing of it.
+/// Returns whether a line is blank, a comment, a directive or a bare document marker.
 fn is_empty(line: &str) -> bool {
     let line = line.strip_prefix("---").unwrap_or(line).trim_start();
     line.is_empty() || line.starts_with(['#', '%'])
 }
 
-/// The fields of a document besides `items`, and the items held back, if it has a list of items.
+/// A document's fields other than `items`, and its deferred items if it is a list.
 type Frame<'t> = (Vec<(String, Node)>, Option<Vec<Located<'t>>>);
 
-/// Reads the top of a document, and feeds the sink with `items` on the way.
+/// A visitor for the top level of a document, which streams `items` to the sink.
 struct Document<'t, 's, 'l> {
     text: &'t str,
     start: Place,
     sink: &'s mut Sink<'l>,
     failed: &'s mut Option<InputError>,
-    /// Whether there are no-break spaces.
+    /// Whether the document contains no-break spaces.
     spaces: bool,
 }
 
@@ -286,7 +284,7 @@ impl<'de, 't> Visitor<'de> for Document<'t, '_, '_> {
         Ok(None)
     }
 
-    /// A list without a frame, as client libraries and `jq .items` print it.
+    /// Accepts a bare array of objects, as client libraries and `jq .items` print it.
     fn visit_seq<A: SeqAccess<'de>>(self, sequence: A) -> Result<Self::Value, A::Error> {
         let items = Items {
             text: self.text,
@@ -359,7 +357,7 @@ impl<'de, 't> Visitor<'de> for Items<'t, '_, '_> {
         formatter.write_str("a list of objects")
     }
 
-    /// So Go writes an empty list.
+    /// Go encodes a nil slice as `null`.
     fn visit_unit<E>(self) -> Result<Self::Value, E> {
         Ok(Some(Vec::new()))
     }
@@ -384,7 +382,7 @@ impl<'de, 't> Visitor<'de> for Items<'t, '_, '_> {
     }
 }
 
-/// A value, and the document that it is from.
+/// A parsed value with its source document, for error excerpts.
 struct Located<'t> {
     node: Node,
     text: &'t str,

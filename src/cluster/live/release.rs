@@ -32,10 +32,7 @@ pub enum ReleaseError {
     Forbidden(String),
     /// The release does not exist, or Helm uses another storage driver.
     #[error("helm keeps no release {release} in the secrets of namespace {namespace}")]
-    Missing {
-        release: String,
-        namespace: String,
-    },
+    Missing { release: String, namespace: String },
     /// The request failed for another reason, or the Secret is malformed.
     #[error("{0}")]
     Odd(String),

@@ -15,7 +15,7 @@ use crate::cluster::connect::Credential;
 use crate::cluster::protobuf::encode::{self as binary, envelope, page};
 use crate::cluster::protobuf::fields::{POD, STATUS};
 
-/// An answer: status, headers, body.
+/// A response: status, headers and body.
 type Answer = (u16, Vec<(&'static str, &'static str)>, String);
 
 fn text(body: impl Into<String>) -> Answer {
@@ -44,7 +44,7 @@ fn pods(names: &[&str], token: &str) -> Answer {
     ))
 }
 
-/// A server that answers the nth request to it as a function says, and notes what was asked.
+/// Creates a mock server that records requests, and computes the response to the nth one.
 fn server(
     answer: impl Fn(usize, &str) -> Answer + Send + Sync + 'static,
 ) -> (Reader, Arc<Mutex<Vec<String>>>) {
@@ -83,8 +83,7 @@ fn reader(client: Client) -> Reader {
     reader
 }
 
-/// A server on a socket that sends these bytes to each request, and then ends the connection or
-/// keeps it.
+/// Starts a loopback server that sends `bytes` for each request. `keep` leaves the connection open.
 fn socket(bytes: Vec<u8>, keep: bool) -> SocketAddr {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap();
@@ -166,7 +165,7 @@ async fn a_page_that_ends_early_is_asked_for_again() {
         "7" => pods(&["pod-7"], ""),
         page => pods(&[&format!("pod-{page}")], &format!("p{}", page.parse::<u32>().unwrap() + 1)),
     };
-    // Cut before the token of the next page, and after it.
+    // Truncate once before the continue token and once after it.
     for length in [20, 110] {
         let seen = Mutex::new(BTreeSet::new());
         let (reader, asked) = server(move |_, path| {
@@ -242,7 +241,7 @@ async fn a_refused_credential_ends_the_run() {
             .is_err()
     );
 
-    // Later in the run it is one list that was not read.
+    // After a successful request, a 401 fails only the current list.
     let (reader, _) =
         server(|index, _| if index == 0 { pods(&["a"], "") } else { status(401, "Unauthorized") });
     assert_eq!(names(&reader).await, ["a"]);
@@ -283,7 +282,7 @@ async fn a_forbidden_list_is_not_an_empty_one() {
     assert_eq!(snapshot.nodes.all().unwrap_err().reason, Reason::Forbidden);
     assert_eq!(snapshot.pods.all().unwrap().len(), 1);
 
-    // A proxy's own 403 says nothing about rights.
+    // A 403 from a proxy says nothing about RBAC.
     let (reader, _) =
         server(|_, _| (403, vec![("content-type", "text/html")], "<h1>blocked</h1>".to_owned()));
     assert!(failure(&reader).await.contains("blocked"));
@@ -322,7 +321,7 @@ async fn only_what_no_version_of_its_group_has_is_empty() {
     for there in [
         &[("policy/v1", WANTED), ("policy/v1beta1", OTHER)],
         &[("policy/v1", OTHER), ("policy/v1beta1", WANTED)],
-        // What tells of no resource at all proves nothing.
+        // An empty discovery document proves nothing.
         &[("policy/v1", ""), ("policy/v1beta1", OTHER)],
         &[("policy/v1", OTHER), ("policy/v2", OTHER)],
     ] {
@@ -331,7 +330,7 @@ async fn only_what_no_version_of_its_group_has_is_empty() {
             "{there:?}"
         );
     }
-    // A core kind is everywhere, and a server that lists no groups proves nothing.
+    // Core kinds always exist, and a server without group discovery proves nothing.
     assert!(failure(&discovery("", &[])).await.contains("404"));
     let (mute, _) = server(|_, _| (404, vec![], String::new()));
     assert!(matches!(budgets(mute).await, Err(ListError::NotRead(_))));
@@ -519,7 +518,7 @@ fn a_binary_page_decodes_alike_however_it_is_cut() {
         assert_eq!(page.objects.pods.seen()[0].metadata.name, "é");
         assert_eq!(page.objects.pods.seen()[1].spec.priority, Some(12));
     }
-    // The last four bytes are two fields that are empty.
+    // The last four bytes are two empty fields.
     for length in 0..body.len() - 4 {
         let mut decoder = BinaryDecoder::new();
         decoder.take(&copied(&body[..length])).unwrap();

@@ -1,4 +1,4 @@
-//! Writes JSON as an API server would write it in protobuf, for tests and benchmarks.
+//! Encodes JSON objects as protobuf, to imitate an API server in tests and benchmarks.
 
 use serde_json::{Map, Value as Json};
 
@@ -28,7 +28,7 @@ fn quantity(json: &Json) -> String {
     json.as_str().map_or_else(|| json.to_string(), str::to_owned)
 }
 
-/// One field.
+/// Encodes one field.
 fn write(field: u32, value: Field, json: &Json, out: &mut Vec<u8>) {
     let mut inner = Vec::new();
     match (value, json) {
@@ -66,7 +66,7 @@ fn write(field: u32, value: Field, json: &Json, out: &mut Vec<u8>) {
     bytes(field, &inner, out);
 }
 
-/// A field that no table has, under a number that none uses.
+/// Encodes a field that is not in the schema, under an unused field number.
 fn unread(field: u32, json: &Json, out: &mut Vec<u8>) {
     match json {
         Json::Null => {}
@@ -77,7 +77,7 @@ fn unread(field: u32, json: &Json, out: &mut Vec<u8>) {
         Json::Object(fields) => {
             let mut inner = Vec::new();
             (0..).zip(fields).for_each(|(index, (name, json))| match name.as_str() {
-                // Kept as it is in JSON.
+                // The API server embeds managed fields as raw JSON.
                 "fieldsV1" => bytes(7, json.to_string().as_bytes(), &mut inner),
                 _ => unread(index + 1, json, &mut inner),
             });
@@ -86,7 +86,7 @@ fn unread(field: u32, json: &Json, out: &mut Vec<u8>) {
     }
 }
 
-/// An object, with what its table lacks.
+/// Encodes an object, including the fields that its schema lacks.
 pub fn object(message: &Message, json: &Json) -> Vec<u8> {
     let nothing = Map::new();
     let json = json.as_object().unwrap_or(&nothing);
@@ -124,7 +124,7 @@ pub fn object(message: &Message, json: &Json) -> Vec<u8> {
     out
 }
 
-/// A page of a list, as it is sent.
+/// Encodes one page of a list as a response body.
 pub fn page(kind: &str, token: &str, items: &[&[u8]]) -> Vec<u8> {
     let (mut list, mut meta) = (Vec::new(), Vec::new());
     bytes(2, b"99", &mut meta);
@@ -134,7 +134,7 @@ pub fn page(kind: &str, token: &str, items: &[&[u8]]) -> Vec<u8> {
     envelope(kind, &list)
 }
 
-/// An object, as it is sent.
+/// Wraps an encoded object in the `runtime.Unknown` envelope.
 pub fn envelope(kind: &str, object: &[u8]) -> Vec<u8> {
     let (mut out, mut type_meta) = (b"k8s\0".to_vec(), Vec::new());
     bytes(1, b"v1", &mut type_meta);

@@ -1,34 +1,32 @@
-//! Which fields of a pod are read (`k8s.io/api/core/v1/generated.proto`,
+//! Protobuf schemas for the pod fields that rules read (`k8s.io/api/core/v1/generated.proto`,
 //! `k8s.io/apimachinery/pkg/apis/meta/v1/generated.proto`).
 //!
-//! What [`Pod`](crate::cluster::objects::Pod) reads of JSON has a row here, or it would look as if
-//! it were never set.
+//! Every field of [`Pod`](crate::cluster::objects::Pod) needs a row here. Otherwise it would always
+//! be unset in live reads.
 
 use super::Field::{
     Flag, Inline, IntOrText, List, Map, Message as Object, Number, Quantity, Text, TextOrNone, Time,
 };
 use super::Message;
 
-/// The number of `nodeName` in a pod's spec, which is read apart from it.
+/// The field number of `spec.nodeName`, which is decoded separately from the shared spec.
 pub const NODE_NAME: u32 = 10;
 
 macro_rules! messages {
     ($($(#[$meta:meta])* $constant:ident = $name:ident { $($number:literal $field:literal: $value:expr,)* })*) => {
         $($(#[$meta])* pub static $constant: Message = Message { name: stringify!($name), fields: &[$(($number, $field, $value),)*] };)*
 
-        /// Every message here.
+        /// All schemas in this module.
         pub static ALL: &[&Message] = &[$(&$constant,)*];
     };
 }
 
 messages! {
-    /// A pod.
     POD = Pod {
         1 "metadata": Object(&META),
         2 "spec": Object(&POD_SPEC),
         3 "status": Object(&POD_STATUS),
     }
-    /// The metadata that is read of a pod.
     META = ObjectMeta {
         1 "name": Text,
         3 "namespace": Text,
@@ -39,7 +37,6 @@ messages! {
         13 "ownerReferences": List(&Object(&OWNER)),
         14 "finalizers": List(&Text),
     }
-    /// An owner.
     OWNER = OwnerReference {
         1 "kind": Text,
         3 "name": Text,
@@ -47,7 +44,6 @@ messages! {
         5 "apiVersion": Text,
         6 "controller": Flag,
     }
-    /// What a pod asks for.
     POD_SPEC = PodSpec {
         1 "volumes": List(&Object(&VOLUME)),
         2 "containers": List(&Object(&CONTAINER)),
@@ -78,33 +74,28 @@ messages! {
         42 "workloadRef": Object(&WORKLOAD),
         43 "schedulingGroup": Object(&GROUP),
     }
-    /// An operating system.
     OS = PodOS {
         1 "name": Text,
     }
-    /// A condition that somebody has to set.
     READINESS_GATE = PodReadinessGate {
         1 "conditionType": Text,
     }
-    /// A scheduling gate.
     GATE = PodSchedulingGate {
         1 "name": Text,
     }
-    /// Use of a dynamic resource claim.
     POD_CLAIM = PodResourceClaim {
         1 "name": Text,
         3 "resourceClaimName": TextOrNone,
         4 "resourceClaimTemplateName": TextOrNone,
     }
-    /// A group of pods, up to 1.35.
+    /// A pod's group in Kubernetes 1.35 and earlier.
     WORKLOAD = WorkloadReference {
         1 "name": Text,
     }
-    /// A group of pods.
+    /// A pod's group in later versions.
     GROUP = PodSchedulingGroup {
         1 "podGroupName": TextOrNone,
     }
-    /// A container.
     CONTAINER = Container {
         1 "name": Text,
         2 "image": Text,
@@ -120,11 +111,9 @@ messages! {
         24 "restartPolicy": TextOrNone,
         25 "restartPolicyRules": List(&Object(&RESTART_RULE)),
     }
-    /// What an exit of a container does.
     RESTART_RULE = ContainerRestartRule {
         1 "action": Text,
     }
-    /// A container's port.
     PORT = ContainerPort {
         1 "name": Text,
         2 "hostPort": Number,
@@ -132,36 +121,29 @@ messages! {
         4 "protocol": Text,
         5 "hostIP": Text,
     }
-    /// Requests and limits.
     RESOURCES = ResourceRequirements {
         1 "limits": Map(&Quantity),
         2 "requests": Map(&Quantity),
     }
-    /// A probe.
     PROBE = Probe {
         1 "handler": Inline(&HANDLER),
     }
-    /// What a probe does.
     HANDLER = ProbeHandler {
         2 "httpGet": Object(&HTTP),
         3 "tcpSocket": Object(&TCP),
         4 "grpc": Object(&GRPC),
     }
-    /// An HTTP request.
     HTTP = HTTPGetAction {
         2 "port": IntOrText,
         3 "host": Text,
     }
-    /// A TCP connection.
     TCP = TCPSocketAction {
         1 "port": IntOrText,
         2 "host": Text,
     }
-    /// A gRPC health check.
     GRPC = GRPCAction {
         1 "port": Number,
     }
-    /// What a pod's containers may do.
     POD_SECURITY = PodSecurityContext {
         1 "seLinuxOptions": Object(&SE_LINUX),
         2 "runAsUser": Number,
@@ -172,7 +154,6 @@ messages! {
         11 "appArmorProfile": Object(&APP_ARMOR),
         12 "supplementalGroupsPolicy": TextOrNone,
     }
-    /// What a container may do.
     SECURITY = SecurityContext {
         1 "capabilities": Object(&CAPABILITIES),
         2 "privileged": Flag,
@@ -185,80 +166,64 @@ messages! {
         11 "seccompProfile": Object(&SECCOMP),
         12 "appArmorProfile": Object(&APP_ARMOR),
     }
-    /// Capabilities.
     CAPABILITIES = Capabilities {
         1 "add": List(&Text),
         2 "drop": List(&Text),
     }
-    /// A seccomp profile.
     SECCOMP = SeccompProfile {
         1 "type": Text,
     }
-    /// An `AppArmor` profile.
     APP_ARMOR = AppArmorProfile {
         1 "type": Text,
     }
-    /// An `SELinux` label.
     SE_LINUX = SELinuxOptions {
         1 "user": Text,
         2 "role": Text,
         3 "type": Text,
     }
-    /// A kernel parameter.
     SYSCTL = Sysctl {
         1 "name": Text,
     }
-    /// What a Windows container may do.
     WINDOWS = WindowsSecurityContextOptions {
         4 "hostProcess": Flag,
     }
-    /// Affinity rules.
     AFFINITY = Affinity {
         1 "nodeAffinity": Object(&NODE_AFFINITY),
         2 "podAffinity": Object(&POD_AFFINITY),
         3 "podAntiAffinity": Object(&POD_ANTI_AFFINITY),
     }
-    /// Affinity to nodes.
     NODE_AFFINITY = NodeAffinity {
         1 "requiredDuringSchedulingIgnoredDuringExecution": Object(&NODE_SELECTOR),
         2 "preferredDuringSchedulingIgnoredDuringExecution": List(&Object(&PREFERRED_NODE_TERM)),
     }
-    /// What a node is preferred for.
     PREFERRED_NODE_TERM = PreferredSchedulingTerm {
         1 "weight": Number,
         2 "preference": Object(&NODE_TERM),
     }
-    /// A node selector.
     NODE_SELECTOR = NodeSelector {
         1 "nodeSelectorTerms": List(&Object(&NODE_TERM)),
     }
-    /// A term of a node selector.
     NODE_TERM = NodeSelectorTerm {
         1 "matchExpressions": List(&Object(&NODE_REQUIREMENT)),
         2 "matchFields": List(&Object(&NODE_REQUIREMENT)),
     }
-    /// A requirement on a node.
     NODE_REQUIREMENT = NodeSelectorRequirement {
         1 "key": Text,
         2 "operator": Text,
         3 "values": List(&Text),
     }
-    /// Affinity to pods.
     POD_AFFINITY = PodAffinity {
         1 "requiredDuringSchedulingIgnoredDuringExecution": List(&Object(&POD_TERM)),
         2 "preferredDuringSchedulingIgnoredDuringExecution": List(&Object(&PREFERRED_POD_TERM)),
     }
-    /// Anti-affinity to pods.
     POD_ANTI_AFFINITY = PodAntiAffinity {
         1 "requiredDuringSchedulingIgnoredDuringExecution": List(&Object(&POD_TERM)),
         2 "preferredDuringSchedulingIgnoredDuringExecution": List(&Object(&PREFERRED_POD_TERM)),
     }
-    /// A term for which a node is preferred.
     PREFERRED_POD_TERM = WeightedPodAffinityTerm {
         1 "weight": Number,
         2 "podAffinityTerm": Object(&POD_TERM),
     }
-    /// A term of affinity to pods.
     POD_TERM = PodAffinityTerm {
         1 "labelSelector": Object(&SELECTOR),
         2 "namespaces": List(&Text),
@@ -267,18 +232,15 @@ messages! {
         5 "matchLabelKeys": List(&Text),
         6 "mismatchLabelKeys": List(&Text),
     }
-    /// A label selector.
     SELECTOR = LabelSelector {
         1 "matchLabels": Map(&Text),
         2 "matchExpressions": List(&Object(&REQUIREMENT)),
     }
-    /// A requirement on a label.
     REQUIREMENT = LabelSelectorRequirement {
         1 "key": Text,
         2 "operator": Text,
         3 "values": List(&Text),
     }
-    /// A toleration.
     TOLERATION = Toleration {
         1 "key": Text,
         2 "operator": Text,
@@ -286,7 +248,6 @@ messages! {
         4 "effect": Text,
         5 "tolerationSeconds": Number,
     }
-    /// A topology spread constraint.
     SPREAD = TopologySpreadConstraint {
         1 "maxSkew": Number,
         2 "topologyKey": Text,
@@ -297,12 +258,10 @@ messages! {
         7 "nodeTaintsPolicy": TextOrNone,
         8 "matchLabelKeys": List(&Text),
     }
-    /// A volume.
     VOLUME = Volume {
         1 "name": Text,
         2 "volumeSource": Inline(&VOLUME_SOURCE),
     }
-    /// Where a volume comes from.
     VOLUME_SOURCE = VolumeSource {
         1 "hostPath": Object(&HOST_PATH),
         2 "emptyDir": Object(&EMPTY_DIR),
@@ -318,68 +277,53 @@ messages! {
         28 "csi": Object(&CSI),
         29 "ephemeral": Object(&EPHEMERAL),
     }
-    /// A directory of the node.
     HOST_PATH = HostPathVolumeSource {
         1 "path": Text,
         2 "type": Text,
     }
-    /// Scratch space.
     EMPTY_DIR = EmptyDirVolumeSource {
         1 "medium": Text,
     }
-    /// NFS.
     NFS = NFSVolumeSource {}
-    /// A disk of Google's cloud.
     GCE_DISK = GCEPersistentDiskVolumeSource {
         1 "pdName": Text,
         4 "readOnly": Flag,
     }
-    /// A disk of Amazon's cloud.
     AWS_DISK = AWSElasticBlockStoreVolumeSource {
         1 "volumeID": Text,
     }
-    /// An iSCSI disk.
     ISCSI = ISCSIVolumeSource {
         2 "iqn": Text,
         6 "readOnly": Flag,
     }
-    /// A claim named by a volume.
     CLAIM = PersistentVolumeClaimVolumeSource {
         1 "claimName": Text,
     }
-    /// A Rados block device.
     RBD = RBDVolumeSource {
         1 "monitors": List(&Text),
         2 "image": Text,
         4 "pool": Text,
         8 "readOnly": Flag,
     }
-    /// A disk of OpenStack.
     CINDER = CinderVolumeSource {
         1 "volumeID": Text,
     }
-    /// A disk of Microsoft's cloud.
     AZURE_DISK = AzureDiskVolumeSource {
         2 "diskURI": Text,
     }
-    /// A disk of Portworx.
     PORTWORX = PortworxVolumeSource {
         1 "volumeID": Text,
     }
-    /// An inline CSI volume.
     CSI = CSIVolumeSource {
         1 "driver": Text,
     }
-    /// A claim made for one pod.
     EPHEMERAL = EphemeralVolumeSource {
         1 "volumeClaimTemplate": Object(&CLAIM_TEMPLATE),
     }
-    /// What a claim is made from.
     CLAIM_TEMPLATE = PersistentVolumeClaimTemplate {
         1 "metadata": Object(&META),
         2 "spec": Object(&CLAIM_SPEC),
     }
-    /// What is wanted of a claim.
     CLAIM_SPEC = PersistentVolumeClaimSpec {
         1 "accessModes": List(&Text),
         2 "resources": Object(&CLAIM_RESOURCES),
@@ -389,12 +333,10 @@ messages! {
         6 "volumeMode": TextOrNone,
         9 "volumeAttributesClassName": TextOrNone,
     }
-    /// Room wanted.
     CLAIM_RESOURCES = VolumeResourceRequirements {
         1 "limits": Map(&Quantity),
         2 "requests": Map(&Quantity),
     }
-    /// What became of a pod.
     POD_STATUS = PodStatus {
         1 "phase": Text,
         2 "conditions": List(&Object(&CONDITION)),
@@ -406,14 +348,12 @@ messages! {
         19 "allocatedResources": Map(&Quantity),
         20 "resources": Object(&RESOURCES),
     }
-    /// A condition.
     CONDITION = PodCondition {
         1 "type": Text,
         2 "status": Text,
         5 "reason": Text,
         6 "message": Text,
     }
-    /// State of a container.
     CONTAINER_STATUS = ContainerStatus {
         1 "name": Text,
         2 "state": Object(&CONTAINER_STATE),
@@ -422,24 +362,19 @@ messages! {
         10 "allocatedResources": Map(&Quantity),
         11 "resources": Object(&RESOURCES),
     }
-    /// Present state of a container.
     CONTAINER_STATE = ContainerState {
         1 "waiting": Object(&WAITING),
     }
-    /// Why a container is not running.
     WAITING = ContainerStateWaiting {
         1 "reason": Text,
     }
-    /// What a list says of itself.
     LIST_META = ListMeta {
         3 "continue": Text,
     }
-    /// An answer that is no object.
     STATUS = Status {
         3 "message": Text,
         5 "details": Object(&STATUS_DETAILS),
     }
-    /// What a status is about.
     STATUS_DETAILS = StatusDetails {
         1 "name": Text,
     }

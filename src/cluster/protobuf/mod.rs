@@ -1,9 +1,10 @@
-//! Objects in the API server's binary encoding: half the bytes of JSON, and what nobody reads of
-//! them is skipped unseen.
+//! A serde deserializer for the API server's protobuf encoding
+//! (`k8s.io/apimachinery/pkg/runtime/serializer/protobuf`). It is half the size of JSON, and unused
+//! fields can be skipped without parsing them.
 //!
-//! The objects are the same types as for JSON. [`Message`] tables give each field the name that it
-//! has there, so that serde sees no difference; what a table leaves out is skipped.
-//! (`k8s.io/apimachinery/pkg/runtime/serializer/protobuf`)
+//! [`wire`] splits bytes into fields. The [`Message`] tables in [`fields`] map field numbers to
+//! JSON names, so the same Rust types deserialize from both encodings. Fields that are not in a
+//! table are skipped.
 
 pub mod fields;
 pub mod wire;
@@ -24,20 +25,21 @@ use serde::de::{
 
 use self::wire::{Payload, field};
 
-/// What comes before an object in this encoding.
+/// The magic number that starts every protobuf response.
 pub const MAGIC: &[u8] = b"k8s\0";
 
-/// The fields of a message that are read, in the order of their numbers.
+/// The schema of a message: the fields to decode, sorted by number.
 #[derive(Debug)]
 pub struct Message {
-    /// Its name in Kubernetes' `generated.proto`.
+    /// The message name in Kubernetes' `generated.proto`.
     pub name: &'static str,
-    /// Number, name in JSON, and what it holds.
+    /// Field number, JSON name and type.
     pub fields: &'static [(u32, &'static str, Field)],
 }
 
 impl Message {
-    /// The row of a field; looked for first where the one before it was, as they are sent in order.
+    /// Looks up a field by number. Fields arrive in order, so the search resumes at the cursor
+    /// `at`.
     fn field(&self, number: u32, at: &mut usize) -> Option<&(u32, &'static str, Field)> {
         if self.fields.get(*at).is_none_or(|field| field.0 > number) {
             *at = 0;
@@ -47,38 +49,38 @@ impl Message {
     }
 }
 
-/// What a field holds.
+/// The type of a field.
 #[derive(Clone, Copy, Debug)]
 pub enum Field {
-    /// Text. JSON leaves empty text out.
+    /// A string that JSON omits when it is empty.
     Text,
-    /// Text that may be empty in JSON too.
+    /// A string that JSON keeps when it is empty.
     TextOrNone,
-    /// A whole number.
+    /// An integer.
     Number,
-    /// True or false.
+    /// A boolean.
     Flag,
-    /// A point in time, to the second.
+    /// A `metav1.Time`, with second precision.
     Time,
-    /// A quantity, as text.
+    /// A `resource.Quantity`, decoded as a string.
     Quantity,
-    /// A number or text.
+    /// An `intstr.IntOrString`.
     IntOrText,
-    /// An object.
+    /// A nested message.
     Message(&'static Message),
-    /// An object whose fields JSON has in the outer one.
+    /// A nested message whose fields JSON inlines into the parent.
     Inline(&'static Message),
-    /// Several values.
+    /// A repeated field.
     List(&'static Field),
-    /// Names to values.
+    /// A map with string keys.
     Map(&'static Field),
 }
 
-/// A value that is still encoded.
+/// An encoded value and its type. Implements [`Deserializer`].
 #[derive(Clone, Copy)]
 pub struct Encoded<'de> {
     value: Field,
-    /// Of a list and a map: all its fields, whole.
+    /// For a list or a map, the bytes of all its entries, including their tags.
     payload: Payload<'de>,
 }
 
@@ -90,13 +92,14 @@ impl<'de> IntoDeserializer<'de, Error> for Encoded<'de> {
     }
 }
 
-/// An object, still encoded.
+/// Returns a deserializer for an encoded message.
 pub fn object<'de>(message: &'static Message, bytes: &'de [u8]) -> Encoded<'de> {
     Encoded { value: Field::Message(message), payload: Payload::Bytes(bytes) }
 }
 
 impl Field {
-    /// By which table it is encoded: equal bytes mean the same under the same one.
+    /// Returns an id for this field's schema. Equal bytes with equal ids decode to equal values, so
+    /// the id is part of the decode cache key.
     fn table(self) -> u64 {
         let address = match self {
             Self::Message(message) | Self::Inline(message) => std::ptr::from_ref(message).addr(),
@@ -126,7 +129,7 @@ impl<'de> Encoded<'de> {
         }
     }
 
-    /// The field of a small message.
+    /// Finds a field by linear search, for use on small messages.
     fn part(self, number: u32) -> Result<Option<Payload<'de>>, Error> {
         let mut rest = self.bytes()?;
         while !rest.is_empty() {
@@ -163,7 +166,7 @@ impl<'de> Deserializer<'de> for Encoded<'de> {
             Field::Flag => visitor.visit_bool(self.number()? != 0),
             Field::Time => visitor.visit_i64(self.part_number(1)?),
             Field::Quantity => visitor.visit_borrowed_str(self.part_text(1)?),
-            // `k8s.io/apimachinery/pkg/util/intstr`: type 0 is a number.
+            // Type 0 is an integer (`k8s.io/apimachinery/pkg/util/intstr`).
             Field::IntOrText if self.part_number(1)? == 0 => {
                 visitor.visit_i64(self.part_number(2)?)
             }
@@ -195,8 +198,8 @@ impl<'de> Deserializer<'de> for Encoded<'de> {
         visitor.visit_enum(BorrowedStrDeserializer::new(text(self.bytes()?)?))
     }
 
-    /// A [`Shared`](super::shared::Shared) value is given in three parts, so that what is known is
-    /// not read again: by which table it is encoded, what its table has of its bytes, and itself.
+    /// Passes a [`Shared`](super::shared::Shared) value as a sequence of schema id, cache key and
+    /// value. The visitor skips decoding the value on a cache hit.
     fn deserialize_newtype_struct<V: Visitor<'de>>(
         self,
         name: &'static str,
@@ -204,7 +207,8 @@ impl<'de> Deserializer<'de> for Encoded<'de> {
     ) -> Result<V::Value, Error> {
         match name {
             super::shared::NAME => visitor.visit_seq(Parts { whole: self, given: 0 }),
-            // The node, and the spec, of which it is no field here.
+            // Pass `nodeName` separately from the spec, so that pods on different nodes can share
+            // one spec.
             super::objects::BOUND => {
                 let node = self.part(fields::NODE_NAME)?.unwrap_or(Payload::Bytes(&[]));
                 let node = Encoded { value: Field::Text, payload: node };
@@ -225,7 +229,7 @@ impl<'de> Deserializer<'de> for Encoded<'de> {
 }
 
 thread_local! {
-    /// Room for what is kept of a value.
+    /// A reusable buffer for cache keys.
     static KEPT: Cell<Vec<u8>> = const { Cell::new(Vec::new()) };
 }
 
@@ -258,8 +262,8 @@ impl<'de> SeqAccess<'de> for Parts<'de> {
     }
 }
 
-/// Writes down what the tables have of a value: equal bytes for equal values, whatever stood
-/// between.
+/// Appends a cache key for a value to `out`. The key has only the fields in the schema, so values
+/// that differ only in skipped fields get the same key.
 fn keep(value: Field, bytes: &[u8], out: &mut Vec<u8>) -> Result<(), Error> {
     let (message, item) = match value {
         Field::Message(message) | Field::Inline(message) => (message, None),
@@ -301,8 +305,8 @@ fn keep(value: Field, bytes: &[u8], out: &mut Vec<u8>) -> Result<(), Error> {
     Ok(())
 }
 
-/// Whether a volume is of a kind that no rule reads. Such volumes go by names that differ from pod
-/// to pod.
+/// Returns whether a volume has a type that no rule reads. Such volumes are left out of the cache
+/// key, because their names differ between pods.
 fn unread(volume: &[u8]) -> Result<bool, Error> {
     let source = object(&fields::VOLUME, volume).part(2)?;
     let Some(Payload::Bytes(mut source)) = source.filter(|source| *source != Payload::Bytes(&[]))
@@ -313,13 +317,13 @@ fn unread(volume: &[u8]) -> Result<bool, Error> {
     Ok(fields::VOLUME_SOURCE.field(kind, &mut 0).is_none())
 }
 
-/// The fields of a message, those that its table has.
+/// Iterates over the fields of a message that are in its schema.
 struct Fields<'de> {
     message: &'static Message,
     rest: &'de [u8],
-    /// Where to go on after the fields of an inner message.
+    /// The parent message and its remaining bytes, while an inlined message is being read.
     outer: Option<(&'static Message, &'de [u8])>,
-    /// Where in the table the next field is looked for first: they are sent in order.
+    /// The cursor for [`Message::field`].
     at: usize,
     next: Option<Encoded<'de>>,
 }
@@ -394,7 +398,7 @@ impl<'de> SeqAccess<'de> for Items<'de> {
     }
 }
 
-/// The entries of a map, each a message of name and value.
+/// Iterates over a map, in which each entry is a message with a key and a value.
 struct Entries<'de> {
     value: Field,
     rest: &'de [u8],

@@ -9,7 +9,7 @@ use super::fields::{ALL, POD};
 use super::{Field, Message, object};
 use crate::cluster::objects::Pod;
 
-/// A value that is not the zero value.
+/// Returns a non-default sample value.
 fn sample(value: Field) -> Json {
     match value {
         Field::Text | Field::TextOrNone | Field::IntOrText => json!("text"),
@@ -25,7 +25,7 @@ fn sample(value: Field) -> Json {
     }
 }
 
-/// An object with every field of its table.
+/// Builds an object with every field in the schema.
 fn whole(message: &Message) -> Json {
     let mut fields = serde_json::Map::new();
     for (_, name, value) in message.fields {
@@ -44,7 +44,7 @@ fn whole(message: &Message) -> Json {
     Json::Object(fields)
 }
 
-/// The places of all values that are no objects or lists.
+/// Collects the paths of all scalar values.
 fn leaves(json: &Json, place: &str, found: &mut Vec<String>) {
     match json {
         Json::Object(fields) => fields.iter().for_each(|(name, json)| {
@@ -65,7 +65,7 @@ fn decoded(json: &Json) -> Pod {
 fn a_pod_is_the_same_in_both_encodings() {
     let mut json = whole(&POD);
     assert_eq!(decoded(&json), serde_json::from_value(json.clone()).unwrap());
-    // Most of it is known by now; each change must be seen all the same.
+    // The decode cache is warm now, and must not hide any change.
     let mut places = Vec::new();
     leaves(&json, "", &mut places);
     for place in places {
@@ -82,7 +82,7 @@ fn a_pod_is_the_same_in_both_encodings() {
         assert_eq!(decoded(&json), serde_json::from_value(json.clone()).unwrap(), "{place}");
         *json.pointer_mut(&place).unwrap() = before;
     }
-    // What no rule reads changes nothing.
+    // Skipped fields do not affect the result.
     json["spec"]["unread"] = json!({"some": [1, "text", {"more": true}]});
     json["metadata"]["managedFields"] =
         json!([{"manager": "kubelet", "fieldsV1": {"f:status": {}}}]);
@@ -92,11 +92,11 @@ fn a_pod_is_the_same_in_both_encodings() {
     assert_eq!(decoded(&json!({})), Pod::default());
 }
 
-/// What a rule reads of a pod is in the tables, or it would seem never to be set.
+/// A field that is missing from the schemas would always be unset in live reads.
 #[test]
 fn no_field_of_a_pod_is_missing_in_the_tables() {
     let pod = format!("{:#?}", decoded(&whole(&POD)));
-    // What is open: the name of the struct, and that of the field that holds it.
+    // The stack of enclosing structs, each with the name of the field that holds it.
     let mut open = vec![(String::new(), String::new())];
     let (mut set, mut unset) = (BTreeSet::new(), BTreeSet::new());
     for line in pod.lines().map(|line| line.trim().trim_end_matches(',')) {
@@ -119,7 +119,7 @@ fn no_field_of_a_pod_is_missing_in_the_tables() {
         }
     }
     let missing: Vec<_> = unset.difference(&set).collect();
-    // Some have their place outside of what is shared; the others are dropped, whatever they are.
+    // These fields are either stored outside the shared spec or always dropped.
     let outside = [
         "ObjectMeta.name",
         "ObjectMeta.namespace",

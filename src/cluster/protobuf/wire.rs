@@ -1,19 +1,18 @@
-//! Numbers and fields as protobuf writes them (protobuf.dev/programming-guides/encoding).
+//! The protobuf wire format (protobuf.dev/programming-guides/encoding).
 
 use serde::de::Error as _;
 use serde::de::value::Error;
 
-/// What a field holds, by its wire type.
+/// The raw value of a field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Payload<'de> {
-    /// A number, or true or false.
+    /// A varint: an integer or a boolean.
     Number(u64),
-    /// Text, a message, or a number of fixed size.
+    /// A string, a message or a fixed-width number.
     Bytes(&'de [u8]),
 }
 
-/// Takes a number from the start of the bytes; `None` where they end before it does, or it never
-/// ends.
+/// Consumes a varint. Returns `None` if it is incomplete or longer than ten bytes.
 #[inline]
 pub fn number(bytes: &mut &[u8]) -> Option<u64> {
     let mut number = 0;
@@ -27,8 +26,8 @@ pub fn number(bytes: &mut &[u8]) -> Option<u64> {
     None
 }
 
-/// Takes a field from the start of the bytes: its number, and what it holds. `None` where the bytes
-/// end before it does.
+/// Consumes one field, and returns its number and value. Returns `None` and consumes nothing if the
+/// field is incomplete.
 #[inline]
 pub fn begun<'de>(bytes: &mut &'de [u8]) -> Result<Option<(u32, Payload<'de>)>, Error> {
     let mut rest = *bytes;
@@ -55,7 +54,7 @@ pub fn begun<'de>(bytes: &mut &'de [u8]) -> Result<Option<(u32, Payload<'de>)>, 
     Ok(Some((id, Payload::Bytes(payload))))
 }
 
-/// Takes a whole field from the start of the bytes.
+/// Consumes one field, and fails if it is incomplete.
 #[inline]
 pub fn field<'de>(bytes: &mut &'de [u8]) -> Result<(u32, Payload<'de>), Error> {
     begun(bytes)?.ok_or_else(|| Error::custom("a field is cut off"))

@@ -1,4 +1,4 @@
-//! Files as tools other than `kubectl get` save them.
+//! Tests for files written by tools other than `kubectl get`.
 
 use super::*;
 
@@ -85,7 +85,7 @@ fn pods_are_missing_of_which_others_tell() {
     let daemons = pod("d1", "a", ("DaemonSet", "d")) + &pod("d3", "c", ("DaemonSet", "d"));
     let web = pod("w1", "b", ("ReplicaSet", "web-5d"));
     assert_eq!(lacks(&format!("{daemons}{web}")), None);
-    // A node without any pod, where others have a DaemonSet's; a taint may keep it away.
+    // An empty node is suspicious if the others run DaemonSet pods, unless a taint explains it.
     assert_eq!(lacks(&daemons), Some(Reason::Cut));
     assert_eq!(lacks(&format!("{daemons}{}", pod("d2", "b", ("DaemonSet", "d")))), None);
     let deployment = "\n- {apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: \
