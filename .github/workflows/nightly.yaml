@@ -35,4 +35,4 @@ jobs:
         with:
           persist-credentials: false
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends prometheus
-      - run: cargo test --test monitoring -- --ignored
+      - run: cargo test --test integration -- --ignored monitoring::

@@ -23,7 +23,7 @@ jobs:
           path: |
             ~/.cache/kubectl-gpustack_ha
             ~/.cache/gpustack-ha-ci
-          key: tools-${{ hashFiles('tests/control_plane/components/go.sum', 'tests/kubectl.rs', '.ci/run') }}
+          key: tools-${{ hashFiles('tests/control_plane/components/go.sum', 'tests/slow/kubectl.rs', '.ci/run') }}
       # The control plane runs in namespaces of its own.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run

@@ -1,8 +1,6 @@
 //! Small clusters whose drain is known, told by the binary: what a webhook that nobody answers
 //! breaks besides the creation of pods, and what a flag or a priority changes.
 
-#![allow(clippy::unwrap_used)]
-
 use std::process::Command;
 
 use serde_json::{Value, json};

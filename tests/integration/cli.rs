@@ -1,11 +1,7 @@
 //! The binary from its outside: what it prints where, and how it exits.
 
-#![allow(clippy::unwrap_used, clippy::panic)]
-
 #[cfg(unix)]
-#[path = "cli/pasted.rs"]
 mod pasted;
-#[path = "cli/plan_script.rs"]
 mod plan_script;
 
 use std::collections::BTreeSet;
@@ -1092,7 +1088,7 @@ fn the_readme_and_the_manual_show_what_is_printed() {
         if std::env::var_os("BLESS").is_some() {
             fs::write(Path::new(env!("CARGO_MANIFEST_DIR")).join(path), text).unwrap();
         } else {
-            assert_eq!(page, text, "`BLESS=1 cargo test --test cli readme` writes it anew");
+            assert_eq!(page, text, "`BLESS=1 cargo test --test integration readme` writes it anew");
         }
         assert!(page.contains(&format!(" {words}\n")), "{path} has the command: {words}");
     }

@@ -1,19 +1,15 @@
 //! Every list that a command makes, in trouble: the answer stays, or becomes `unknown` and says
 //! why; never a milder one.
 
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-#[allow(dead_code, reason = "other tests use the rest")]
-#[path = "support/api_server.rs"]
-mod api_server;
-
 use std::collections::BTreeSet;
 use std::process::{Command, Stdio};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
-use api_server::{ApiServer, Asked, Reply, answer, forbidden, json_answer, page, refusal};
+use crate::support::api_server::{
+    ApiServer, Asked, Reply, answer, forbidden, json_answer, page, refusal,
+};
 use gpustack_ha::cluster::kinds::Kind;
 use serde_json::{Value, json};
 use tempfile::TempDir;
@@ -257,7 +253,7 @@ fn problem(full: &str, kind: Kind, fault: Fault, found: &Outcome) -> Option<Stri
 
 #[test]
 fn no_fault_makes_an_answer_milder() {
-    let two_replicas = documents(include_str!("../examples/two-kueue-replicas.yaml"));
+    let two_replicas = documents(include_str!("../../examples/two-kueue-replicas.yaml"));
     let unguarded: Vec<Value> = two_replicas
         .iter()
         .filter(|object| object["kind"] != "PodDisruptionBudget")
@@ -324,7 +320,7 @@ fn no_fault_makes_an_answer_milder() {
 
 #[test]
 fn a_hundred_thousand_objects_change_nothing() {
-    let objects = documents(include_str!("../examples/two-kueue-replicas.yaml"));
+    let objects = documents(include_str!("../../examples/two-kueue-replicas.yaml"));
     let server = ApiServer::start(objects.clone(), |_| Reply::Asked);
     let full = run(&server, &["drain-preflight", "cp-1"]).verdict().to_owned();
     for kind in [Kind::Pod, Kind::PodDisruptionBudget, Kind::Lease, Kind::ReplicaSet] {

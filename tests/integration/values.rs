@@ -1,17 +1,10 @@
 //! Values files with mistakes, each with what `values lint` has to say of it: see
 //! `values/README.md`. And files that `values generate` writes, of which it has nothing to say.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
-#[path = "values/agree.rs"]
 mod agree;
-#[path = "values/chart.rs"]
 mod chart;
-#[path = "values/gitops.rs"]
 mod gitops;
-#[path = "values/mistakes.rs"]
 mod mistakes;
-#[path = "support/schema.rs"]
-mod schema;
 
 use std::fs;
 use std::io::{Read, Write};
@@ -37,6 +30,8 @@ use gpustack_ha::values::lint::{Chart, Nodes, lint, lint_all};
 use gpustack_ha::values::reader::Values;
 use gpustack_ha::values::releases::releases;
 use gpustack_ha::values::source::Source;
+
+use crate::support::schema;
 
 /// A values file, and the findings above `info` that it has to get, as `CODE LINE`.
 struct Case {

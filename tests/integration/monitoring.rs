@@ -1,11 +1,6 @@
 //! What tells of a bad drain before anybody drains: `--since`, metrics, and what runs in the
 //! cluster for them.
 
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-#[path = "support/schema.rs"]
-mod schema;
-
 use std::collections::BTreeSet;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
@@ -16,6 +11,8 @@ use std::time::Duration;
 
 use serde::Deserialize;
 use serde_json::{Value, json};
+
+use crate::support::schema;
 
 /// Each node drains.
 const GOOD: &str = "examples/high-availability.yaml";

@@ -1,8 +1,6 @@
 //! Answers on busy clusters: how their time grows, and that large drains get complete advice.
 
-#![allow(clippy::unwrap_used)]
-
-#[path = "../benches/busy/cluster.rs"]
+#[path = "../../benches/busy/cluster.rs"]
 mod cluster;
 
 use std::io::BufWriter;

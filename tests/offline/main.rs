@@ -4,24 +4,21 @@
 //! beside this file says how to write one.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
-#[path = "offline/captures.rs"]
 mod captures;
-#[path = "offline/cases.rs"]
 mod cases;
-#[path = "control_plane/compare.rs"]
+#[path = "../control_plane/compare.rs"]
 mod compare;
 #[allow(dead_code, reason = "the control plane uses the rest")]
-#[path = "control_plane/observed.rs"]
+#[path = "../control_plane/observed.rs"]
 mod observed;
 #[allow(dead_code, reason = "other tests use the rest")]
-#[path = "support/schema.rs"]
+#[path = "../support/schema.rs"]
 mod schema;
 #[allow(dead_code, reason = "the control plane uses the rest")]
-#[path = "control_plane/state.rs"]
+#[path = "../control_plane/state.rs"]
 mod state;
-#[path = "support/style.rs"]
+#[path = "../support/style.rs"]
 mod style;
-#[path = "offline/wording.rs"]
 mod wording;
 
 use std::collections::BTreeSet;

@@ -1,14 +1,11 @@
 //! The words of the help and the docs, and the advice of `verify`. Those of answers are held in
 //! `offline/wording.rs`.
 
-#![allow(clippy::unwrap_used)]
-
-#[path = "support/style.rs"]
-mod style;
-
 use std::collections::BTreeSet;
 use std::fs;
 use std::process::Command;
+
+use crate::support::style;
 
 fn help(words: &[&str]) -> String {
     let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));

@@ -1,8 +1,6 @@
 //! As a plugin: under the real kubectl, installed by the real krew, completed by a real shell.
-#![cfg(target_os = "linux")]
-#![allow(clippy::unwrap_used)]
 
-#[path = "control_plane/components.rs"]
+#[path = "../control_plane/components.rs"]
 mod components;
 
 use std::ffi::OsString;

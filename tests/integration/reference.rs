@@ -2,8 +2,6 @@
 //! table. `BLESS=1 cargo test --test
 //! reference` writes them anew.
 
-#![allow(clippy::unwrap_used)]
-
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;
@@ -98,7 +96,7 @@ fn current(files: &BTreeMap<PathBuf, Vec<u8>>) {
         let found = fs::read(path).unwrap_or_default();
         assert!(
             found == *content,
-            "{} is not current: BLESS=1 cargo test --test reference",
+            "{} is not current: BLESS=1 cargo test --test integration reference::",
             path.display()
         );
     }
@@ -107,7 +105,7 @@ fn current(files: &BTreeMap<PathBuf, Vec<u8>>) {
 fn reference() -> String {
     let command = command();
     let mut text = String::from(
-        "<!-- Written by `BLESS=1 cargo test --test reference`. -->\n\n# Reference\n\n\
+        "<!-- Written by `BLESS=1 cargo test --test integration reference::`. -->\n\n# Reference\n\n\
          `kubectl gpustack-ha COMMAND`; the flags at the end belong to all commands and go after the command.\n",
     );
     for (name, mut subcommand) in commands(&command) {
@@ -134,7 +132,7 @@ fn reference() -> String {
 /// What is known of each drainer.
 fn drainers() -> String {
     let mut text = String::from(
-        "<!-- Written by `BLESS=1 cargo test --test reference`. -->\n\n# Who drains nodes\n\n\
+        "<!-- Written by `BLESS=1 cargo test --test integration reference::`. -->\n\n# Who drains nodes\n\n\
          What `--by NAME` assumes: the defaults of each drainer, from the sources below. None without public source code was tried. \
          [How to use it](manual.md#other-drainers).\n\n\
          | `--by` | what | waits | then | pods | new node | old node |\n|---|---|---|---|---|---|---|\n",

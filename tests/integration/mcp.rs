@@ -1,7 +1,5 @@
 //! `mcp`, as an assistant's client speaks to it: a message a line, each request answered by its id.
 
-#![allow(clippy::unwrap_used, clippy::panic)]
-
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 

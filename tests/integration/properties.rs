@@ -2,8 +2,6 @@
 //! nothing, a kind that was not read makes no verdict milder, an empty node can be drained, and one
 //! more Ready replica elsewhere is no harm.
 
-#![allow(clippy::unwrap_used, clippy::panic)]
-
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;

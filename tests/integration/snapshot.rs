@@ -1,16 +1,10 @@
 //! `snapshot`: what it writes, and that it reads back as what was there.
 
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-#[allow(dead_code, reason = "other tests use the rest")]
-#[path = "support/api_server.rs"]
-mod api_server;
-
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
-use api_server::{ApiServer, Asked, Reply, forbidden, is};
+use crate::support::api_server::{ApiServer, Asked, Reply, forbidden, is};
 use gpustack_ha::cluster::kinds::Kind;
 use serde_json::{Value, json};
 use tempfile::TempDir;

@@ -1,7 +1,5 @@
 //! What is shipped beside the binary agrees with it.
 
-#![allow(clippy::unwrap_used)]
-
 use std::collections::BTreeSet;
 
 use serde_yaml::Value;

@@ -1,7 +1,5 @@
 //! The tables of `docs/` name states that are there and that show what the tables say.
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};

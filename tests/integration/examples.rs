@@ -1,7 +1,5 @@
 //! The examples that `explain` prints are what the tool says of recorded clusters.
-//! `BLESS=1 cargo test --test examples` writes them anew.
-
-#![allow(clippy::unwrap_used)]
+//! `BLESS=1 cargo test --test integration examples::` writes them anew.
 
 use std::fs;
 use std::process::Command;
@@ -175,5 +173,8 @@ fn examples_are_what_is_said() {
         }
     }
     let blessed = std::env::var_os("BLESS").is_some();
-    assert!(old.is_empty() || blessed, "`BLESS=1 cargo test --test examples` writes anew: {old:?}");
+    assert!(
+        old.is_empty() || blessed,
+        "`BLESS=1 cargo test --test integration examples::` writes anew: {old:?}"
+    );
 }

@@ -1,0 +1,23 @@
+//! The integration tests that need only Rust. They share one binary, so the library is linked once.
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+
+#[allow(dead_code, reason = "other test targets use the rest")]
+#[path = "../support"]
+mod support {
+    pub mod api_server;
+    pub mod schema;
+    pub mod style;
+}
+
+mod cli;
+mod examples;
+mod mcp;
+mod monitoring;
+mod packaging;
+mod properties;
+mod reference;
+mod snapshot;
+mod tables;
+mod values;
+mod verdicts;
+mod wording;
