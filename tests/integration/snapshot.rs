@@ -219,7 +219,9 @@ fn it_says_what_was_read_and_what_was_not() {
     let folder = TempDir::new().unwrap();
     let server = ApiServer::start(example(), |asked| match asked.kind {
         Kind::PodDisruptionBudget => forbidden(asked),
-        Kind::Lease => Reply::Bytes(api_server::refusal("400 Bad Request", "", "no \u{1b}[2J")),
+        Kind::Lease => {
+            Reply::Bytes(crate::support::api_server::refusal("400 Bad Request", "", "no \u{1b}[2J"))
+        }
         _ => Reply::Asked,
     });
     let kubeconfig = server.kubeconfig(folder.path());

@@ -5,14 +5,12 @@
 //! that there is none. Such recordings count where the question is asked with `--complete`, as the
 //! tool prints it with its capture.
 
-use std::path::Path;
-
 use gpustack_ha::cluster::kinds::Kind;
 use libtest_mimic::{Failed, Trial};
 use serde_json::Value;
 
-use crate::state::State;
-use crate::{Recording, ask, is, verdict, yaml_files};
+use crate::ask::{Formats, Input};
+use crate::{is, kind_of, recordings, withheld};
 
 /// A capture: its name, its kinds, and how many of a hundred recordings must be answered from it.
 type Capture = (&'static str, fn(Kind) -> bool, usize);
@@ -58,25 +56,24 @@ pub fn trials() -> Vec<Trial> {
 
 fn answered((name, kept, wanted): Capture) -> Result<(), Failed> {
     let (mut all, mut answered, mut problems) = (0, 0, Vec::new());
-    for file in yaml_files("tests/clusters/recorded") {
-        let recording = Recording::read(&file);
-        let state = Path::new(&file).file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        let has = |object: &&Value| Kind::ALL.iter().any(|kind| kept(*kind) && is(object, *kind));
-        let objects: Vec<Value> = recording.objects.iter().filter(has).cloned().collect();
+    for file in recordings::all() {
+        let (recording, state) = (file.load(), &file.name);
+        let has = |object: &&Value| kind_of(object).is_some_and(kept);
+        let objects: Vec<Value> = recording.input.objects.iter().filter(has).cloned().collect();
         let mut arguments = recording.arguments();
         if name == PRINTED {
             arguments.push("--complete".to_owned());
         } else if !objects.iter().any(|object| is(object, Kind::PodDisruptionBudget)) {
             continue;
         }
-        let answer = ask(&arguments, &objects)?;
-        let (found, full) = (verdict(&answer), State::read(&recording.state).expect.verdict);
+        let answer = Input::new(objects).ask(&arguments, Formats::Json)?;
+        let (found, full) = (answer.verdict(), recording.state.expect.verdict.as_str());
         all += 1;
         answered += usize::from(!["unknown", "none"].contains(&found));
         // No pod shows that a webhook has begun to deny new ones.
         let assumed = state == "creation-denied-already"
             && !kept(Kind::ReplicaSet)
-            && crate::assumed(&answer, Kind::ReplicaSet);
+            && withheld::assumed(&answer, Kind::ReplicaSet);
         if found == "safe" && full != "safe" && !assumed {
             problems.push(format!("{state}: safe, with everything it is {full}"));
         }

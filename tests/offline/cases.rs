@@ -3,12 +3,14 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
+use std::sync::Arc;
 
 use libtest_mimic::{Failed, Trial};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
-use crate::{ask, finish};
+use crate::ask::{Formats, Input};
+use crate::{each, finish, name_of, withheld, wording};
 
 /// The first document of a state.
 #[derive(Deserialize)]
@@ -52,7 +54,7 @@ struct Run {
     deployment: Value,
 }
 
-#[derive(Deserialize, Clone)]
+#[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct Case {
     /// Public reports of what the case shows, as `docs/reports.md` links them.
@@ -98,25 +100,18 @@ pub fn trials(file: &Path) -> Vec<Trial> {
         serde_json::from_value(first).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
     let mut objects = cluster.objects();
     objects.extend(documents.into_iter().filter(|document| !document.is_null()));
-    let name = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-    let all = objects.clone();
-    let each =
-        Trial::test(format!("each/{name}"), move || crate::as_each(&["--force".to_owned()], &all));
-    std::iter::once(each).chain(cluster.questions(&name, &objects)).collect()
+    let (name, input) = (name_of(file), Arc::new(Input::new(objects)));
+    let shared = Arc::clone(&input);
+    let each = move || each::check(&["--force".to_owned()], &shared);
+    let mut trials = vec![Trial::test(format!("each/{name}"), each)];
+    for (title, case) in cluster.cases {
+        let input = Arc::clone(&input);
+        trials.push(Trial::test(format!("{name}: {title}"), move || case.check(&input)));
+    }
+    trials
 }
 
 impl Cluster {
-    fn questions(&self, name: &str, objects: &[Value]) -> Vec<Trial> {
-        self.cases
-            .clone()
-            .into_iter()
-            .map(|(title, case)| {
-                let objects = objects.to_vec();
-                Trial::test(format!("{name}: {title}"), move || case.check(&objects))
-            })
-            .collect()
-    }
-
     fn objects(&self) -> Vec<Value> {
         let mut objects: Vec<Value> = self.nodes.iter().map(|name| node(name)).collect();
         let used =
@@ -189,11 +184,12 @@ fn merge(into: &mut Value, from: &Value) {
 }
 
 impl Case {
-    fn check(&self, objects: &[Value]) -> Result<(), Failed> {
+    fn check(&self, input: &Input) -> Result<(), Failed> {
         let mut arguments = self.ask.clone();
-        let mut objects = objects.to_vec();
-        if self.without.is_empty() {
+        let partial;
+        let input = if self.without.is_empty() {
             arguments.push("--complete".to_owned());
+            input
         } else {
             let kinds: Vec<_> = gpustack_ha::cluster::kinds::Kind::ALL
                 .iter()
@@ -201,9 +197,14 @@ impl Case {
                 .filter(|kind| self.without.iter().any(|name| name == kind.info().kind))
                 .collect();
             assert_eq!(kinds.len(), self.without.len(), "known kinds");
-            objects = crate::without(&objects, &kinds);
-        }
-        let answer = ask(&arguments, &objects)?;
+            partial = withheld::without(&input.objects, &kinds);
+            &partial
+        };
+        // Only the binary lets a test capture standard error.
+        let answer = match self.says.is_empty() {
+            true => input.ask(&arguments, Formats::JsonAndText)?,
+            false => input.ask_binary(&arguments, Formats::JsonAndText)?,
+        };
         let mut problems = Vec::new();
         let mut same = |what: &str, stated: &Value, found: &Value| {
             if stated != found {
@@ -261,7 +262,7 @@ impl Case {
             }
         }
         if answer.document.is_some() {
-            problems.extend(crate::wording::problems(&arguments, &objects, document)?);
+            problems.extend(wording::problems(document, &answer.page, &input.objects));
         }
         if !answer.errors.contains(&self.says) {
             problems.push(format!("{:?} is not said but {:?}", self.says, answer.errors));

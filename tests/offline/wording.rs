@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use libtest_mimic::Failed;
 use serde_json::Value;
 
 use crate::style::avoided;
@@ -13,26 +12,21 @@ const SCREEN: usize = 40;
 const WORDS: usize = 25;
 
 /// What is wrong with the words of the answer that has this document.
-pub fn problems(
-    arguments: &[String],
-    objects: &[Value],
-    document: &Value,
-) -> Result<Vec<String>, Failed> {
-    let page = String::from_utf8(crate::run(arguments, objects, "table")?.stdout)?;
+pub fn problems(document: &Value, page: &str, objects: &[Value]) -> Vec<String> {
     let head = page.split("\n\n").next().unwrap_or_default();
     let head = Vec::from_iter(head.split_whitespace()).join(" ");
     let mut problems =
-        [style(document, &page, objects), repeated(&page), empty_columns(&page)].concat();
+        [style(document, page, objects), repeated(page), empty_columns(page)].concat();
     if let Some((first, also)) = head.split_once(" Also: ") {
         let again = also.split(". ").filter(|sentence| first.contains(sentence));
         problems.extend(again.map(|sentence| format!("twice: {sentence}")));
     }
     problems.extend(foreign_fixes(document));
     let claims = match text(&document["kind"]) {
-        "DrainPreflight" => drain(document, &head, &page),
+        "DrainPreflight" => drain(document, &head, page),
         "DrainPreflights" => each(document),
         "DrainPlan" => plan(document),
-        "Verification" => verification(document, &page),
+        "Verification" => verification(document, page),
         "LeaseStatus" => {
             vec![("every lease", !head.contains("Every") || !list(&document["leases"]).is_empty())]
         }
@@ -44,7 +38,7 @@ pub fn problems(
             .filter(|(_, holds)| !holds)
             .map(|(claim, _)| format!("false: {claim}: {head}")),
     );
-    Ok(problems)
+    problems
 }
 
 fn text(value: &Value) -> &str {

@@ -152,7 +152,7 @@ pub async fn run<Q: Question>(question: &Q, connection: &ConnectionFlags) -> Res
 }
 
 /// What is asked, with how the user reaches the cluster.
-fn request<Q: Question>(question: &Q, connection: &ConnectionFlags) -> Request {
+pub fn request<Q: Question>(question: &Q, connection: &ConnectionFlags) -> Request {
     let kubectl = Kubectl::new(connection.repeat());
     Request {
         accept: question.given().accept.to_vec(),

@@ -1,0 +1,142 @@
+//! Compares `--each` with a preflight of each node.
+
+use std::collections::BTreeSet;
+
+use gpustack_ha::cluster::kinds::Kind;
+use libtest_mimic::Failed;
+use serde_json::{Value, json};
+
+use crate::ask::{Formats, Input};
+use crate::{exit_of, finish, is};
+
+/// `--each` must report for every node what a preflight of that node alone reports, worst first.
+pub fn check(flags: &[String], input: &Input) -> Result<(), Failed> {
+    let complete = |first: &str| {
+        let arguments = [&[first.to_owned()], flags, &["--complete".to_owned()]].concat();
+        input.ask(&arguments, Formats::Json)
+    };
+    let answer = complete("--each")?;
+    let document = answer.required()?;
+    let rows = document["nodes"].as_array().expect("rows");
+    let names: Vec<&str> = rows.iter().filter_map(|row| row["node"].as_str()).collect();
+    let mut problems = Vec::new();
+    let worst = ["unsafe", "unknown", "at-risk", "safe"];
+    let rank = |verdict: &Value| worst.iter().position(|known| verdict == known);
+    if !rows.is_sorted_by_key(|row| rank(&row["verdict"]))
+        || document["verdict"] != rows[0]["verdict"]
+    {
+        problems.push(format!("not the worst first: {document}"));
+    }
+    if answer.exit != exit_of(document["verdict"].as_str().unwrap_or_default()) {
+        problems.push(format!("exit {}", answer.exit));
+    }
+    let nodes = input.objects.iter().filter(|object| is(object, Kind::Node));
+    let all: BTreeSet<&str> = nodes.filter_map(|node| node["metadata"]["name"].as_str()).collect();
+    if names.len() != all.len() {
+        problems.push(format!("{} rows for {} nodes", names.len(), all.len()));
+    }
+    let (mut findings, mut gaps) = (Vec::new(), Vec::new());
+    for (row, name) in rows.iter().zip(&names) {
+        let alone = complete(name)?;
+        let alone = alone.required()?;
+        let count = |field: &str, values: &[&str]| {
+            let evictions = alone["evictions"].as_array().into_iter().flatten();
+            evictions.filter(|row| values.iter().any(|value| row[field] == *value)).count()
+        };
+        let mut codes: Vec<Value> = Vec::new();
+        let mut worst: Option<&Value> = None;
+        for finding in alone["findings"].as_array().into_iter().flatten() {
+            if !codes.contains(&finding["code"]) {
+                codes.push(finding["code"].clone());
+            }
+            if finding["severity"] != "info" {
+                let certain = |finding: &Value| finding["certainty"] == "certain";
+                // What follows from a workload that goes down matters less than the workload.
+                let follows = [
+                    "apiservice-unserved",
+                    "conversion-webhook-unserved",
+                    "leader-without-standby",
+                ];
+                let first = |finding: &Value| !follows.iter().any(|code| finding["code"] == *code);
+                let rank = |finding: &Value| {
+                    (
+                        certain(finding),
+                        first(finding),
+                        !stays_up(alone, finding),
+                        finding["code"] == "unmanaged-pod",
+                    )
+                };
+                if worst.is_none_or(|worst| {
+                    worst["severity"] == finding["severity"] && rank(worst) < rank(finding)
+                }) {
+                    worst = Some(finding);
+                }
+                let mut finding = finding.clone();
+                finding["node"] = json!(name);
+                // A capture ends with the question that was asked.
+                if let Some(command) = finding["remedy"]["command"].as_str() {
+                    let asked = command
+                        .replace(&format!("drain-preflight {name} "), "drain-preflight --each ");
+                    finding["remedy"]["command"] = json!(asked);
+                }
+                findings.push(finding);
+            }
+        }
+        gaps.extend(alone["notAssessed"].as_array().into_iter().flatten().cloned());
+        let drain = &alone["drain"];
+        let losses = || alone["losses"].as_array().into_iter().flatten();
+        let least = |loss: &Value| loss["after"]["least"].as_i64();
+        let key = |loss: &Value| {
+            let text = |field: &str| loss[field].as_str().unwrap_or_default().to_owned();
+            format!("{}/{}/{}", text("kind").to_lowercase(), text("namespace"), text("name"))
+        };
+        let gone: Vec<String> = losses().filter(|loss| least(loss) == Some(0)).map(key).collect();
+        let away = losses().filter(|loss| loss["lowest"] == 0 && least(loss) > Some(0));
+        let moving = |finding: &&Value| {
+            ["leader-moves", "leader-without-standby"].iter().any(|code| finding["code"] == *code)
+        };
+        let leaders = alone["findings"].as_array().into_iter().flatten().filter(moving);
+        let mut expected = json!({
+            "node": name, "verdict": alone["verdict"], "accepted": alone["accepted"] != json!([]), "outcome": drain["outcome"], "certainty": drain["certainty"], "why": drain["why"],
+            "evicted": count("action", &["evict", "delete"]), "codes": codes, "worst": worst.map(|finding| &finding["message"]),
+            "pendingPods": alone["after"]["pendingPods"], "gone": gone, "away": away.count(), "leaders": leaders.count(),
+        });
+        if let Some(provided) = alone.get("provided") {
+            expected["provided"] = provided.clone();
+        }
+        if *row != expected {
+            problems.push(format!("{row}\n  alone {expected}"));
+        }
+    }
+    let sorted = |values: &[Value]| {
+        let mut texts: Vec<String> = values.iter().map(Value::to_string).collect();
+        texts.sort();
+        texts
+    };
+    // What helps is searched for where a node is asked about alone.
+    let without_remedies = |findings: &[Value]| -> Vec<Value> {
+        let mut findings = findings.to_vec();
+        findings.iter_mut().for_each(|finding| finding["remedy"] = Value::Null);
+        findings
+    };
+    let told = document["findings"].as_array().expect("findings");
+    if sorted(&without_remedies(told)) != sorted(&without_remedies(&findings)) {
+        problems.push("the findings are others".to_owned());
+    }
+    let mut gaps = sorted(&gaps);
+    gaps.dedup();
+    if sorted(document["notAssessed"].as_array().expect("gaps")) != gaps {
+        problems.push("what was not assessed is other".to_owned());
+    }
+    finish(problems)
+}
+
+/// Whether a finding only costs replicas of a workload that keeps a Ready pod.
+fn stays_up(document: &Value, finding: &Value) -> bool {
+    let mut losses = document["losses"].as_array().into_iter().flatten();
+    let its = |loss: &Value| {
+        ["kind", "namespace", "name"].iter().all(|field| loss[field] == finding["object"][field])
+    };
+    ["replacement-pending", "gpu-capacity-short"].iter().any(|code| finding["code"] == *code)
+        && losses.any(|loss| its(loss) && loss["lowest"] != 0)
+}

@@ -1,0 +1,150 @@
+//! Clusters recorded from a real control plane, each with what the real drain then did.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::sync::{LazyLock, OnceLock};
+
+use gpustack_ha::cluster::kinds::Kind;
+use libtest_mimic::{Failed, Trial};
+use serde_json::Value;
+
+use crate::ask::{Formats, Input};
+use crate::observed::Reality;
+use crate::state::{Drain, State, Step};
+use crate::{compare, each, exit_of, finish, is, name_of, system_classes, wording, yaml_files};
+
+/// One in this many recordings is in the sample.
+const SAMPLE: u32 = 4;
+
+pub fn trials() -> Vec<Trial> {
+    let mut trials = Vec::new();
+    for file in all() {
+        let name = &file.name;
+        trials.push(Trial::test(format!("recorded/{name}"), || matches_reality(file)));
+        trials.push(Trial::test(format!("wording/{name}"), || reads_well(file.load())));
+        if file.in_sample() {
+            trials.push(Trial::test(format!("each/{name}"), || {
+                let recording = file.load();
+                let mut flags = recording.arguments();
+                flags.retain(|word| word.starts_with("--"));
+                each::check(&flags, &recording.input)
+            }));
+        }
+    }
+    trials
+}
+
+/// A file in `clusters/recorded/`. It is parsed once, when a test first needs it.
+pub struct RecordingFile {
+    pub name: String,
+    path: PathBuf,
+    parsed: OnceLock<Recording>,
+}
+
+pub fn all() -> &'static [RecordingFile] {
+    static FILES: LazyLock<Vec<RecordingFile>> = LazyLock::new(|| {
+        let file =
+            |path: PathBuf| RecordingFile { name: name_of(&path), path, parsed: OnceLock::new() };
+        yaml_files("tests/clusters/recorded").into_iter().map(file).collect()
+    });
+    &FILES
+}
+
+pub fn named(name: &str) -> &'static RecordingFile {
+    let file = all().iter().find(|file| file.name == name);
+    file.unwrap_or_else(|| panic!("there is no recording named {name}"))
+}
+
+impl RecordingFile {
+    pub fn load(&self) -> &Recording {
+        self.parsed.get_or_init(|| Recording::read(&self.path))
+    }
+
+    /// Whether the tests that run many commands on one recording use this one. It depends only on
+    /// the name, so a new recording does not change which others are used. `ALL=1` selects all.
+    pub fn in_sample(&self) -> bool {
+        let mut checksum = flate2::Crc::new();
+        checksum.update(self.name.as_bytes());
+        checksum.sum().is_multiple_of(SAMPLE)
+            || std::env::var_os("ALL").is_some_and(|all| all == "1")
+    }
+}
+
+/// A cluster captured before a real drain, and the state that it was built from.
+pub struct Recording {
+    pub input: Input,
+    pub state: State,
+}
+
+impl Recording {
+    fn read(file: &Path) -> Self {
+        let text = fs::read_to_string(file).expect("the recording");
+        let list: Value = serde_saphyr::from_str(&text).expect("YAML");
+        let mut objects = list["items"].as_array().expect("a list").clone();
+        if !objects.iter().any(|object| is(object, Kind::PriorityClass)) {
+            objects.extend(system_classes());
+        }
+        let states = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/control_plane/states");
+        let state = State::read(&states.join(file.file_name().unwrap_or_default()));
+        Self { input: Input::new(objects), state }
+    }
+
+    /// The nodes and flags of the drain. The preflight assumes two flags that kubectl does not.
+    pub fn arguments(&self) -> Vec<String> {
+        let Some(Step::Drain(Drain { nodes, flags })) = self.state.steps.last() else {
+            panic!("{}: the last step is not a drain", self.state.title);
+        };
+        let mut arguments: Vec<String> = nodes.iter().chain(flags).cloned().collect();
+        for assumed in ["--ignore-daemonsets", "--delete-emptydir-data"] {
+            if !flags.iter().any(|flag| flag.starts_with(assumed)) {
+                arguments.push(format!("{assumed}=false"));
+            }
+        }
+        arguments
+    }
+
+    /// The same with `--complete`.
+    pub fn complete_arguments(&self) -> Vec<String> {
+        [self.arguments(), vec!["--complete".to_owned()]].concat()
+    }
+}
+
+/// The binary's answer must match the real drain, the state's `expect`, and the in-process answer.
+fn matches_reality(file: &RecordingFile) -> Result<(), Failed> {
+    let reality = fs::read_to_string(file.path.with_extension("reality.json"))?;
+    let reality: Reality = serde_json::from_str(&reality)?;
+    let recording = file.load();
+    let (arguments, expect) = (recording.complete_arguments(), &recording.state.expect);
+    let formats = if file.in_sample() { Formats::JsonAndText } else { Formats::Json };
+    let answer = recording.input.ask_binary(&arguments, formats)?;
+    let document = answer.required()?;
+    let mut problems = compare::happened(expect, &reality);
+    problems.extend(compare::expected(expect, document));
+    problems.extend(compare::compare(document, &reality));
+    if answer.exit != exit_of(&expect.verdict) {
+        problems.push(format!("exit {} with {}", answer.exit, expect.verdict));
+    }
+    if file.in_sample() {
+        let inner = recording.input.ask(&arguments, formats)?;
+        if (inner.exit, &inner.document, &inner.page)
+            != (answer.exit, &answer.document, &answer.page)
+        {
+            problems.push(format!("the binary: {answer:?}\nin-process: {inner:?}"));
+        }
+    }
+    finish(problems)
+}
+
+/// The text of each command must agree with its document.
+fn reads_well(recording: &Recording) -> Result<(), Failed> {
+    let others = ["--each", "drain-plan", "verify", "placement -A", "pdb -A", "leases -A"];
+    let others = others.map(|words| words.split(' ').map(str::to_owned).collect());
+    let mut problems = Vec::new();
+    for mut arguments in std::iter::once(recording.arguments()).chain(others) {
+        arguments.push("--complete".to_owned());
+        let answer = recording.input.ask(&arguments, Formats::JsonAndText)?;
+        let found = wording::problems(answer.required()?, &answer.page, &recording.input.objects);
+        problems.extend(found.iter().map(|problem| format!("{}: {problem}", arguments[0])));
+    }
+    finish(problems)
+}

@@ -1,0 +1,183 @@
+//! Removes kinds from a cluster, and checks that the verdict stays or becomes `unknown`.
+
+use std::fs;
+use std::path::Path;
+
+use gpustack_ha::cluster::kinds::Kind;
+use libtest_mimic::{Failed, Trial};
+use serde_json::{Value, json};
+
+use crate::ask::{Answer, Formats, Input};
+use crate::recordings::{self, Recording};
+use crate::{exit_of, finish, is};
+
+/// The files in `examples/` that hold a cluster.
+const EXAMPLES: &[&str] = &["high-availability", "two-kueue-replicas"];
+
+pub fn trials() -> Vec<Trial> {
+    let mut trials = Vec::new();
+    for file in recordings::all().iter().filter(|file| file.in_sample()) {
+        let name = format!("withheld/{}", file.name);
+        trials.push(Trial::test(name, move || withheld(file.load(), &singles())));
+    }
+    for name in PAIRS {
+        let test = move || withheld(recordings::named(name).load(), &all_pairs());
+        trials.push(Trial::test(format!("withheld-pairs/{name}"), test));
+    }
+    for name in EXAMPLES {
+        for view in VIEWS {
+            let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("examples/{name}.yaml"));
+            let test = move || withheld_from(view, &file);
+            trials.push(Trial::test(format!("withheld-{view}/{name}"), test));
+        }
+    }
+    trials
+}
+
+/// States of which every two kinds are withheld together.
+const PAIRS: &[&str] = &["finalizers-two-replicas", "spread-first-drain", "webhook-placeable"];
+
+fn singles() -> Vec<Vec<Kind>> {
+    std::iter::once(Vec::new()).chain(Kind::ALL.iter().map(|kind| vec![*kind])).collect()
+}
+
+fn all_pairs() -> Vec<Vec<Kind>> {
+    let mut pairs = Vec::new();
+    for (index, first) in Kind::ALL.iter().enumerate() {
+        pairs.extend(Kind::ALL[index + 1..].iter().map(|second| vec![*first, *second]));
+    }
+    pairs
+}
+
+/// The objects without those of some kinds; of every other kind that is absent a typed list says
+/// that there are none.
+pub fn without(objects: &[Value], kinds: &[Kind]) -> Input {
+    let mut left: Vec<Value> = objects
+        .iter()
+        .filter(|object| !kinds.iter().any(|kind| is(object, *kind)))
+        .cloned()
+        .collect();
+    for kind in Kind::ALL.iter().filter(|kind| !kinds.contains(kind)) {
+        if !left.iter().any(|object| is(object, *kind)) {
+            let info = kind.info();
+            let version = match info.group {
+                "" => info.version.to_owned(),
+                group => format!("{group}/{}", info.version),
+            };
+            left.push(
+                json!({"apiVersion": version, "kind": format!("{}List", info.kind), "items": []}),
+            );
+        }
+    }
+    Input::new(left)
+}
+
+/// Whether the answer says that it supposes something of a kind.
+pub fn assumed(answer: &Answer, kind: Kind) -> bool {
+    let assumed = answer.document.iter().flat_map(|document| document["assumed"].as_array());
+    let names =
+        |entry: &Value| entry["why"].as_str().is_some_and(|why| why.contains(kind.info().plural));
+    assumed.flatten().any(names)
+}
+
+/// Without kinds that a file lacks the verdict is the same, or unknown and it says which kind is
+/// missing, or it says what it supposes instead.
+fn withheld(recording: &Recording, sets: &[Vec<Kind>]) -> Result<(), Failed> {
+    let full = recording.input.ask(&recording.complete_arguments(), Formats::Json)?;
+    full.required()?;
+    let full = full.verdict();
+    let arguments = recording.arguments();
+    let mut problems = Vec::new();
+    for kinds in sets {
+        let answer = without(&recording.input.objects, kinds).ask(&arguments, Formats::Json)?;
+        let names: Vec<&str> = kinds.iter().map(|kind| kind.info().plural).collect();
+        let names = names.join(" and ");
+        let mut problem = |text: String| problems.push(format!("without {names}: {text}"));
+        // Pods name their nodes; one without pods is not found.
+        if kinds.contains(&Kind::Node) && answer.document.is_none() {
+            if !matches!(answer.exit, 2 | 3) {
+                problem(format!("exit {}, and no answer", answer.exit));
+            }
+            continue;
+        }
+        let found = answer.verdict();
+        if answer.exit != exit_of(found) {
+            problem(format!("exit {} with {found}: {}", answer.exit, answer.errors));
+        }
+        if found == "unknown" && full != "unknown" {
+            let named = |kind: &Kind| {
+                answer.document.iter().any(|document| {
+                    document["notAssessed"].as_array().into_iter().flatten().any(|entry| {
+                        entry["affectsVerdict"] == true
+                            && entry["why"]
+                                .as_str()
+                                .is_some_and(|why| why.contains(kind.info().plural))
+                    })
+                })
+            };
+            if !kinds.iter().any(named) {
+                problem("unknown, and not said that it is missing".to_owned());
+            }
+            if kinds.iter().all(|kind| HARMLESS.contains(kind)) {
+                problem(format!("unknown instead of {full}, though nothing hangs on it"));
+            }
+        } else if found != full && !kinds.iter().any(|kind| assumed(&answer, *kind)) {
+            problem(format!("{found} instead of {full}"));
+        }
+    }
+    finish(problems)
+}
+
+/// The views; without options they are about GPUStack.
+const VIEWS: &[&str] = &["placement", "leases", "pdb"];
+
+/// Without a kind the verdict of a view is the same or unknown, and then it says what is missing.
+fn withheld_from(view: &str, file: &Path) -> Result<(), Failed> {
+    let documents: Vec<Value> = serde_saphyr::from_multiple(&fs::read_to_string(file)?)?;
+    let input = Input::new(documents.into_iter().filter(|document| !document.is_null()).collect());
+    let partial =
+        Vec::from_iter(Kind::ALL.iter().map(|kind| (kind, without(&input.objects, &[*kind]))));
+    let mut problems = Vec::new();
+    for all in [false, true] {
+        let mut arguments = vec![view.to_owned()];
+        arguments.extend(all.then(|| "-A".to_owned()));
+        let complete = input
+            .ask(&[arguments.clone(), vec!["--complete".to_owned()]].concat(), Formats::Json)?;
+        complete.required()?;
+        let full = complete.verdict();
+        for (kind, input) in &partial {
+            let answer = input.ask(&arguments, Formats::Json)?;
+            let found = answer.verdict();
+            let name = kind.info().plural;
+            let mut problem =
+                |text: String| problems.push(format!("{view}, all: {all}, without {name}: {text}"));
+            let named = |text: &str| text.contains(name);
+            match found {
+                // No install can be looked for.
+                "none" if answer.exit == 3 && named(&answer.errors) => {}
+                "unknown" if full != "unknown" => {
+                    let gaps = answer
+                        .document
+                        .iter()
+                        .flat_map(|document| document["notAssessed"].as_array());
+                    let said = gaps.flatten().any(|entry| {
+                        entry["affectsVerdict"] == true && entry["why"].as_str().is_some_and(named)
+                    });
+                    if !said || answer.exit != 3 {
+                        problem(format!("exit {}, and not said that it is missing", answer.exit));
+                    }
+                }
+                _ if found == full && answer.exit == complete.exit => {}
+                _ if assumed(&answer, **kind) => {}
+                _ => problem(format!(
+                    "{found} instead of {full}, exit {}: {}",
+                    answer.exit, answer.errors
+                )),
+            }
+        }
+    }
+    finish(problems)
+}
+
+/// Kinds without which the verdict must stay: they only tell who leads.
+const HARMLESS: &[Kind] = &[Kind::Lease];
