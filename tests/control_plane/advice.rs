@@ -207,7 +207,10 @@ impl Followed<'_> {
     fn ask(&self) -> Value {
         let output = self.binary("drain-preflight", &[]);
         serde_json::from_slice(&output.stdout).unwrap_or_else(|error| {
-            panic!("{error}: {}", String::from_utf8_lossy(&output.stderr));
+            crate::outcome::wrong(format!(
+                "no document ({error}): {}",
+                String::from_utf8_lossy(&output.stderr)
+            ))
         })
     }
 

@@ -103,8 +103,9 @@ pub fn ask(cluster: &Cluster, words: &[&str]) -> Value {
         .env("KUBECONFIG", &cluster.kubeconfig)
         .output()
         .expect("the plugin");
-    serde_json::from_slice(&output.stdout)
-        .unwrap_or_else(|_| panic!("{}", String::from_utf8_lossy(&output.stderr)))
+    serde_json::from_slice(&output.stdout).unwrap_or_else(|_| {
+        crate::outcome::wrong(format!("no document: {}", String::from_utf8_lossy(&output.stderr)))
+    })
 }
 
 /// What a run for Prometheus says of every node.

@@ -82,7 +82,12 @@ impl Asked<'_> {
     fn document(&self, words: &[&str]) -> Value {
         let output = self.binary(&[words, &["-o", "json"]].concat());
         let document = serde_json::from_slice(&output.stdout);
-        document.unwrap_or_else(|_| panic!("{}", String::from_utf8_lossy(&output.stderr)))
+        document.unwrap_or_else(|_| {
+            crate::outcome::wrong(format!(
+                "no document: {}",
+                String::from_utf8_lossy(&output.stderr)
+            ))
+        })
     }
 
     /// Notes where a document does not have these values.

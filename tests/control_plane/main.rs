@@ -22,6 +22,7 @@ mod maintenance;
 mod mirror;
 mod network;
 mod observed;
+mod outcome;
 mod plan;
 mod preflight;
 mod quiet;
@@ -45,6 +46,8 @@ use std::path::{Path, PathBuf};
 
 use libtest_mimic::{Arguments, Failed, Trial};
 
+use crate::outcome::{Outcome, Problems};
+
 /// Names the state that a process inside a namespace plays; absent in the process that the user
 /// starts.
 const PLAY: &str = "CONTROL_PLANE_STATE";
@@ -56,11 +59,7 @@ const RESULT: &str = "CONTROL_PLANE_RESULT";
 fn main() {
     if let (Some(file), Some(components)) = (std::env::var_os(PLAY), std::env::var_os(COMPONENTS)) {
         network::prepare();
-        let problems = play(Path::new(&file), Path::new(&components));
-        for problem in &problems {
-            println!("DISAGREES: {problem}");
-        }
-        std::process::exit(i32::from(!problems.is_empty()));
+        play(Path::new(&file), Path::new(&components)).exit();
     }
     for (variable, play) in [
         (rights::RIGHTS, rights::play as fn(&Path, &Path) -> Vec<String>),
@@ -78,11 +77,7 @@ fn main() {
             (std::env::var_os(variable), std::env::var_os(COMPONENTS))
         {
             network::prepare();
-            let problems = play(Path::new(&file), Path::new(&components));
-            for problem in &problems {
-                println!("WRONG: {problem}");
-            }
-            std::process::exit(i32::from(!problems.is_empty()));
+            Problems::of_plugin(play(Path::new(&file), Path::new(&components))).exit();
         }
     }
     if let Ok(files) = std::env::var("TABLE") {
@@ -104,7 +99,7 @@ fn main() {
     });
     let checks = selftest::trials()
         .into_iter()
-        .chain([random::selftest()])
+        .chain([random::selftest(), outcome::selftest()])
         .chain(rights::trials())
         .chain([maintenance::trial(), interrupted::trial(), connection::trial()])
         .chain([dry_runs::trial(), in_cluster::trial(), plan::trial()])
@@ -164,22 +159,24 @@ fn core(root: &Path) -> BTreeSet<String> {
     shown.into_values().collect()
 }
 
-/// Plays a state in a process and namespaces of its own, and once more if that goes wrong: beside
-/// so many others a process can be late. What went wrong is printed. Chosen seeds are played once,
-/// as their results are counted.
+/// Plays a state in its own process and namespaces, and returns whether it passed and its output.
+/// A harness failure is retried once, except with `SEEDS`, whose results are counted.
 fn play_apart(environment: &[(&str, &Path)]) -> Result<(bool, String), String> {
-    let (passed, output) = network::run_isolated(environment)?;
-    if passed || std::env::var_os("SEEDS").is_some() {
-        return Ok((passed, output));
-    }
-    let name = environment[0].1.file_stem().unwrap_or_default().to_string_lossy();
-    let said = |line: &&str| {
-        line.contains("DISAGREES") || line.contains("panicked at") || line.contains("killed:")
+    let attempt = || network::run_isolated(environment);
+    let report = |output: &str| {
+        let name = environment[0].1.file_stem().unwrap_or_default().to_string_lossy();
+        println!("{name}: the harness failed, so the trial runs again");
+        let lines = Vec::from_iter(output.lines());
+        let panic = lines.iter().position(|line| line.contains("panicked at"));
+        for line in lines.iter().skip(panic.unwrap_or(lines.len().saturating_sub(3))).take(3) {
+            println!("  {}", line.chars().take(1000).collect::<String>());
+        }
     };
-    for line in output.lines().filter(said) {
-        println!("{name} is played again: {}", line.chars().take(1000).collect::<String>());
-    }
-    network::run_isolated(environment)
+    let (outcome, output) = match std::env::var_os("SEEDS") {
+        Some(_) => attempt()?,
+        None => outcome::with_retry(attempt, report)?,
+    };
+    Ok((outcome == Outcome::Passed, output))
 }
 
 /// Plays one state, and passes on what it printed if it fails.
@@ -226,7 +223,7 @@ fn observe_only() -> bool {
 }
 
 /// Starts a cluster, loads the state, predicts, drains, and returns every disagreement.
-fn play(file: &Path, components: &Path) -> Vec<String> {
+fn play(file: &Path, components: &Path) -> Problems {
     let clock = std::time::Instant::now();
     let say = |what: &str| println!("{:6.1}s {what}", clock.elapsed().as_secs_f64());
     let state = state::State::read(file);
@@ -254,8 +251,9 @@ fn play(file: &Path, components: &Path) -> Vec<String> {
     println!("{}", serde_json::to_string_pretty(&reality).expect("reality as JSON"));
 
     let stated = Some(&state.expect).filter(|expect| !expect.verdict.is_empty());
-    let mut problems = stated.map_or_else(Vec::new, |expect| compare::happened(expect, &reality));
-    problems.extend(viewed.unwrap_or_default());
+    // This compares the drain with the state's file, and does not involve the plugin.
+    let harness = stated.map_or_else(Vec::new, |expect| compare::happened(expect, &reality));
+    let mut problems = viewed.unwrap_or_default();
     problems.extend(watch.and_then(|watch| watch.end(&cluster).err()));
     if let Some(predicted) = &predicted {
         match predicted {
@@ -282,6 +280,7 @@ fn play(file: &Path, components: &Path) -> Vec<String> {
         problems.extend(wrong.into_iter().map(|problem| format!("--dry-run=server: {problem}")));
     }
     if state.expect.way_out
+        && problems.is_empty()
         && let Some(Ok(document)) = &predicted
     {
         problems.extend(gpustack::try_way_out(components, &api, document));
@@ -293,12 +292,13 @@ fn play(file: &Path, components: &Path) -> Vec<String> {
     if let Some(result) = std::env::var_os(RESULT) {
         record::keep(file, &captured);
         let document = predicted.as_ref().and_then(|predicted| predicted.as_ref().ok());
-        let found = table::Found::new(document, reality, &problems, dry_run.unwrap_or_default());
+        let all = [harness.as_slice(), &problems].concat();
+        let found = table::Found::new(document, reality, &all, dry_run.unwrap_or_default());
         fs::write(result, serde_json::to_string_pretty(&found).expect("JSON")).expect("the result");
     }
-    if !problems.is_empty() {
+    if !problems.is_empty() || !harness.is_empty() {
         println!("{}", cluster.logs());
     }
     kubelets.stop();
-    problems
+    Problems { plugin: problems, harness }
 }

@@ -5,15 +5,17 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
+use crate::outcome::Outcome;
+
 /// Longer than any state may take; what is still running then is killed.
 const DEADLINE: Duration = Duration::from_secs(900);
 
-/// Runs this program again inside new namespaces with `environment`; says whether it succeeded and
-/// what it printed.
+/// Runs this program again inside new namespaces with `environment`, and returns its outcome and
+/// its output.
 ///
 /// The process namespace makes clean-up certain: when its first process ends, by whatever cause,
 /// the kernel ends every other one.
-pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(bool, String), String> {
+pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(Outcome, String), String> {
     let scratch = tempfile::tempdir().map_err(|error| error.to_string())?;
     let log = scratch.path().join("output");
     let file = File::create(&log).map_err(|error| error.to_string())?;
@@ -23,6 +25,8 @@ pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(bool, String), Str
     command
         .args(["--pdeathsig", "KILL", "--", "unshare", "--user", "--map-root-user", "--net"])
         .args(["--pid", "--fork", "--kill-child=KILL", "--"])
+        // Trials send signals, which a background job or `nohup` would leave ignored.
+        .args(["env", "--default-signal"])
         .arg(program);
     command.envs(environment.iter().copied()).env("TMPDIR", scratch.path());
     for proxy in [
@@ -67,7 +71,7 @@ pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(bool, String), Str
     if status.is_none() {
         output.push_str("\nkilled: it did not end in time\n");
     }
-    Ok((status.is_some_and(|status| status.success()), output))
+    Ok((Outcome::of_exit(status.and_then(|status| status.code())), output))
 }
 
 /// Inside the namespaces: makes every address of the nodes, pods and services one of this machine.

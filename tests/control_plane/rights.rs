@@ -17,7 +17,6 @@ use crate::cluster::Cluster;
 use crate::scene::{self, Scene};
 use crate::state::Drain;
 use crate::views;
-use crate::{COMPONENTS, components, network};
 
 /// Names the state whose rights a process inside a namespace plays.
 pub const RIGHTS: &str = "CONTROL_PLANE_RIGHTS";
@@ -31,8 +30,7 @@ pub fn trials() -> Vec<Trial> {
         Trial::test(format!("rights::{name}"), move || {
             let file = Path::new(env!("CARGO_MANIFEST_DIR"))
                 .join(format!("tests/control_plane/states/{name}.yaml"));
-            let components = components::built()?;
-            scene::concluded(network::run_isolated(&[(RIGHTS, &file), (COMPONENTS, &components)])?)
+            scene::apart(&[(RIGHTS, &file)])
         })
     };
     STATES.into_iter().map(trial).collect()

@@ -58,7 +58,7 @@ pub fn apart(environment: &[(&str, &Path)]) -> Result<(), Failed> {
 }
 
 /// Passes on what a process printed if it failed, or if that was asked for.
-pub fn concluded((passed, output): (bool, String)) -> Result<(), Failed> {
+fn concluded((passed, output): (bool, String)) -> Result<(), Failed> {
     if std::env::var_os("VERBOSE").is_some() {
         println!("{output}");
     }
