@@ -912,62 +912,6 @@ fn a_code_that_is_none() {
     refuses(&run(&["explain", "zzzzzzzzz"]), 2, &["kubectl gpustack-ha explain"]);
 }
 
-// Progress
-
-/// The command on a terminal of its own, with what is typed there after two seconds; what the
-/// terminal got, and how it ended.
-#[cfg(target_os = "linux")]
-fn on_a_terminal(words: &str, typed: &[u8]) -> Option<(String, Option<i32>)> {
-    let mut command = binary();
-    command.env("TERM", "xterm").args(["-qefc", words, "/dev/null"]);
-    let mut script = Command::new("script");
-    script.args(command.get_args()).current_dir(env!("CARGO_MANIFEST_DIR")).env_clear();
-    for (name, value) in command.get_envs() {
-        if let Some(value) = value {
-            script.env(name, value);
-        }
-    }
-    script.envs(std::env::var_os("PATH").map(|path| ("PATH", path)));
-    let mut child = script.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().ok()?;
-    let mut keys = child.stdin.take().unwrap();
-    std::thread::sleep(std::time::Duration::from_secs(2));
-    let _ = keys.write_all(typed);
-    let output = child.wait_with_output().unwrap();
-    drop(keys);
-    Some((String::from_utf8(output.stdout).unwrap(), output.status.code()))
-}
-
-#[test]
-#[cfg(target_os = "linux")]
-fn what_takes_long_is_said_on_a_terminal_and_leaves_it_clean() {
-    let held = std::sync::Mutex::new(Vec::new());
-    let silent = server(move |stream| held.lock().unwrap().push(stream));
-    let words = |limit: &str| {
-        let binary = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
-        format!(
-            "'{binary}' drain-preflight a -s http://127.0.0.1:{silent} --request-timeout {limit}"
-        )
-    };
-    let line = format!("asking http://127.0.0.1:{silent}");
-    let Some((shown, code)) = on_a_terminal(&words("3s"), b"") else {
-        return;
-    };
-    assert_eq!(code, Some(3), "{shown:?}");
-    let (progress, rest) = shown.rsplit_once("\r\u{1b}[K").unwrap_or_else(|| panic!("{shown:?}"));
-    assert!(progress.contains(&line) && progress.contains(", 1 s"), "{shown:?}");
-    assert!(rest.starts_with("error: "), "{shown:?}");
-
-    let (shown, code) = on_a_terminal(&words("30s"), b"\x03").unwrap();
-    assert_eq!(code, Some(130), "{shown:?}");
-    assert!(shown.contains(&line) && shown.ends_with("\r\u{1b}[K"), "{shown:?}");
-
-    let (shown, _) = on_a_terminal(&format!("{} -v", words("3s")), b"").unwrap();
-    assert!(!shown.contains(&line), "each request is printed instead: {shown:?}");
-    let quiet =
-        preflight(&["a", "-s", &format!("http://127.0.0.1:{silent}"), "--request-timeout", "2s"]);
-    assert!(!err(&quiet).contains(&line), "not where nobody looks");
-}
-
 /// Every command in a document, and every piece of text that holds one.
 fn commands(value: &Value, found: &mut BTreeSet<String>) {
     match value {

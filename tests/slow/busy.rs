@@ -106,6 +106,20 @@ fn names_do_not_wait_for_the_ways_out() {
 }
 
 #[test]
+fn the_time_to_lint_values_grows_linearly() {
+    let [short, long] = [2_000, 20_000].map(|lines| {
+        let flags: String = (2..lines).map(|line| format!("    - --flag-{line}=value\n")).collect();
+        let file = NamedTempFile::new().unwrap();
+        std::fs::write(&file, format!("worker:\n  extraArgs:\n{flags}")).unwrap();
+        let mut tool = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+        tool.args(["values", "lint"]).arg(file.path());
+        cpu_seconds(tool, 0)
+    });
+    let ratio = long / short;
+    assert!(ratio < 20.0, "ten times the lines take {ratio:.0} times as long");
+}
+
+#[test]
 fn the_clusters_of_tried_changes_are_not_kept() {
     let cluster = cluster_of(600, 80);
     let memory = |mut tool: Command| {

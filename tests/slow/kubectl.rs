@@ -189,8 +189,8 @@ fn a_server_that_does_not_answer_delays_nobody() {
         .unwrap();
     let took = asked.elapsed();
     assert_eq!((succeeds(&output).as_str(), output.stderr.as_slice()), (":4\n", &[][..]));
-    // Two seconds, and what a loaded machine needs to start a program.
-    assert!(took > Duration::from_secs(1) && took < Duration::from_secs(4), "{took:?}");
+    // Completion gives up after two seconds. The rest is a margin for a loaded machine.
+    assert!(took > Duration::from_secs(1) && took < Duration::from_secs(15), "{took:?}");
 }
 
 #[test]

@@ -12,3 +12,5 @@ mod busy;
 mod faults;
 #[cfg(target_os = "linux")]
 mod kubectl;
+#[cfg(target_os = "linux")]
+mod progress;

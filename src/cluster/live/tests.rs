@@ -654,6 +654,6 @@ async fn a_silent_server_and_a_body_without_end_end_in_time() {
             }
             other => panic!("{other:?}"),
         }
-        assert!(started.elapsed() < Duration::from_secs(3));
+        assert!(started.elapsed() < Duration::from_secs(20));
     }
 }

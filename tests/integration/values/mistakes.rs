@@ -224,23 +224,3 @@ fn every_code_of_the_linter_is_shown() {
         codes.filter(|code| code.starts_with("values-") && !shown.contains(code)).collect();
     assert!(missing.is_empty(), "{missing:?}");
 }
-
-/// Reads and checks a file of so many lines several times; how long the quickest took.
-fn quickest(lines: usize) -> std::time::Duration {
-    let flags: String = (2..lines).map(|line| format!("    - --flag-{line}=value\n")).collect();
-    let text = format!("worker:\n  extraArgs:\n{flags}");
-    let once = |_| {
-        let started = std::time::Instant::now();
-        let values = Values::read(vec![Source::text("values.yaml", &text)]).unwrap();
-        let faults = lint(&Chart { values: &values, nodes: Nodes::Unknown });
-        assert!(faults.is_empty());
-        started.elapsed()
-    };
-    (0..5).map(once).min().unwrap()
-}
-
-#[test]
-fn the_time_grows_with_the_lines() {
-    let ratio = quickest(10_000).as_secs_f64() / quickest(1000).as_secs_f64();
-    assert!(ratio < 30.0, "ten times as long takes {ratio:.0} times as long");
-}
