@@ -7,4 +7,4 @@ cases:
   it is evicted all the same:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [autoscaler-mark-ignored: info]}
   one that may be evicted is not named:
-    {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, absent: [autoscaler-mark-ignored]}
+    {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [autoscaler-mark-ignored]}

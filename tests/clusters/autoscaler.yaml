@@ -7,4 +7,4 @@ cases:
   something adds nodes for pods that find none:
     {ask: [n1], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe], document: {/findings/0/evidence/1: "Deployment kube-system/cluster-autoscaler may add a node, which the verdict does not assume"}}
   that is not said of pods that find one:
-    {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, absent: [replacement-pending]}
+    {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [replacement-pending]}

@@ -7,17 +7,17 @@ cases:
   an accepted finding is out of the verdict:
     {ask: [n1, --accept, pdb-stale], verdict: safe, outcome: finishes, exit: 0, findings: [pdb-stale: at-risk], document: {/findings/0/accepted: true}}
   an accepted finding of another object is not:
-    {ask: [n1, --accept, pdb-stale=other/web], verdict: at-risk, outcome: finishes, exit: 1}
+    {ask: [n1, --accept, pdb-stale=other/web], verdict: at-risk, outcome: finishes, exit: 1, findings: [pdb-stale: at-risk]}
   nor one of another namespace's object of that name:
     {ask: [n1, --accept, pdb-stale=app/web], verdict: safe, outcome: finishes, exit: 0}
   at-risk passes where only unsafe fails:
-    {ask: [n1, --fail-on, unsafe], verdict: at-risk, outcome: finishes, exit: 0}
+    {ask: [n1, --fail-on, unsafe], verdict: at-risk, outcome: finishes, exit: 0, findings: [pdb-stale: at-risk]}
   plain deletes do not wait for a status, and one pod is what the budget allows:
     {ask: [n1, --disable-eviction], verdict: safe, outcome: finishes, exit: 0, absent: [pdb-stale, eviction-bypasses-budget]}
   two are more than it allows:
     {ask: [n1, n2, --disable-eviction], verdict: at-risk, outcome: finishes, exit: 1, findings: [eviction-bypasses-budget: at-risk]}
   but evicted one after the other they wait for each other:
-    {ask: [n1, n2], verdict: at-risk, outcome: finishes, exit: 1, absent: [eviction-bypasses-budget, single-replica]}
+    {ask: [n1, n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [pdb-stale: at-risk], absent: [eviction-bypasses-budget, single-replica]}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

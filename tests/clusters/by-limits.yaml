@@ -30,6 +30,7 @@ cases:
     verdict: unsafe
     outcome: hangs
     exit: 1
+    findings: [pdb-blocks-drain: unsafe]
 ---
 apiVersion: v1
 kind: Node

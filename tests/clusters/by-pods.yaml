@@ -15,7 +15,7 @@ cases:
     document:
       /ways/0/before: [kubectl annotate pod alone cluster-autoscaler.kubernetes.io/safe-to-evict=true -n app]
   nor where its pods fit nowhere else:
-    {ask: [n1, --by, cluster-autoscaler], verdict: unsafe, outcome: fails, exit: 1}
+    {ask: [n1, --by, cluster-autoscaler], verdict: unsafe, outcome: fails, exit: 1, findings: [gpu-capacity-short: unsafe]}
   the GPU operator evicts pods with a GPU alone:
     ask: [n1, --by, gpu-operator]
     verdict: unsafe
@@ -27,7 +27,7 @@ cases:
   Rancher does not force a pod without a controller to go:
     {ask: [n2, --by, rancher], verdict: unsafe, outcome: hangs, exit: 1, findings: [drain-refused: unsafe]}
   Karpenter does not wait for a pod that only a finalizer keeps, nor for one that tolerates its taint:
-    {ask: [n3, --by, karpenter], verdict: at-risk, outcome: finishes, exit: 1}
+    {ask: [n3, --by, karpenter], verdict: at-risk, outcome: finishes, exit: 1, findings: [finalizer-holds-pod: at-risk, replacement-returns: at-risk, single-replica: at-risk]}
   one that tolerates its taint ends with the machine all the same, whatever its PDB allows:
     {ask: [n4, --by, karpenter], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-returns: at-risk]}
 ---

@@ -30,6 +30,7 @@ cases:
     verdict: at-risk
     outcome: finishes
     exit: 1
+    findings: [single-replica: at-risk]
     absent: [not-assessed]
   nobody uses accelerators where no node has any:
     ask: [gpu]

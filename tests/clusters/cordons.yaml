@@ -7,7 +7,7 @@ cases:
   with the other node cordoned all of both nodes has nowhere to go:
     {ask: [n1, n2], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe]}
   the order and a prefix of the names make no difference:
-    {ask: [node/n2, n1], verdict: unsafe, outcome: finishes, exit: 1}
+    {ask: [node/n2, n1], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe]}
   nor does naming one twice:
     {ask: [n1, n1], verdict: safe, outcome: finishes, exit: 0, document: {/nodes: [n1]}}
   an unknown node ends everything:

@@ -36,19 +36,19 @@ cases:
     {ask: [ratio], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created],
      document: {/ways: [], /evictions/0/replacement/reasons/0/reason: "cpu max limit to request ratio per Container is 2, but provided ratio is 4.000000"}}
   "all that it names is there":
-    {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, absent: [replacement-not-created]}
+    {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [replacement-not-created]}
   "service accounts that were not read":
-    {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, without: [ServiceAccount], assumed: [serviceaccounts]}
+    {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], without: [ServiceAccount], assumed: [serviceaccounts]}
   "priority classes that were not read":
-    {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, without: [PriorityClass], assumed: [priorityclasses]}
+    {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], without: [PriorityClass], assumed: [priorityclasses]}
   "runtime classes that were not read":
-    {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, without: [RuntimeClass], assumed: [runtimeclasses]}
+    {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], without: [RuntimeClass], assumed: [runtimeclasses]}
   "quotas that were not read":
-    {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, without: [ResourceQuota], assumed: [resourcequotas]}
+    {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], without: [ResourceQuota], assumed: [resourcequotas]}
   "limit ranges that were not read":
-    {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, without: [LimitRange], assumed: [limitranges]}
+    {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], without: [LimitRange], assumed: [limitranges]}
   "policies that were not read":
-    {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, without: [ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding], assumed: [validatingadmissionpolicies]}
+    {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], without: [ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding], assumed: [validatingadmissionpolicies]}
 ---
 {apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: account}}
 ---

@@ -4,6 +4,7 @@ run:
     on: [n1]
     labels: {app.kubernetes.io/part-of: gpustack-operator, app.kubernetes.io/component: operator, app.kubernetes.io/name: gpustack-operator-worker}
   two/gpustack-operator-worker: *worker
+eachFlags: [--release, gpustack-operator-device-manager, -n, one]
 cases:
   what is not about an install does not ask which:
     {ask: [gpu], verdict: safe, exit: 0}

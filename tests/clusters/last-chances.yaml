@@ -5,7 +5,7 @@ run:
   app/slow: {on: [n4, n4]}
 cases:
   an empty node name names none:
-    {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, absent: [replacement-pending]}
+    {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [replacement-pending]}
   what is left when the time is over is told:
     {ask: [n4, --timeout=5s], verdict: at-risk, outcome: fails, exit: 1, findings: [pdb-blocks-drain: at-risk], document: {/drain/certainty: possible}}
   a pod of a Job that waits may take the place of a replacement:

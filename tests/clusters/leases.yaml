@@ -28,6 +28,7 @@ run:
   lost/node-feature-discovery-master: {on: [n1.example.org], labels: *master, spec: {containers: [{name: master, args: [-enable-leader-election]}]}}
   twice/worker: {on: [n1.example.org], labels: *worker}
   twice/node-feature-discovery-master: {on: [n2, n2, n3], labels: *master, spec: {containers: [{name: master, args: [-enable-leader-election]}]}}
+eachFlags: [--release, gpustack-operator, -n, led]
 cases:
   every form of a holder's name:
     ask: [leases, -n, led, --fail-on, at-risk]

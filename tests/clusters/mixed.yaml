@@ -10,7 +10,7 @@ cases:
   plain deletes go past budgets that nobody read:
     {ask: [n1, --disable-eviction], without: [PodDisruptionBudget], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [poddisruptionbudgets]}
   with a timeout too:
-    {ask: [n1, --timeout=30s], without: [PodDisruptionBudget], verdict: unknown, outcome: unknown, exit: 3}
+    {ask: [n1, --timeout=30s], without: [PodDisruptionBudget], verdict: unknown, outcome: unknown, exit: 3, notAssessed: [what scheduler another decides, the files hold no poddisruptionbudgets.policy]}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

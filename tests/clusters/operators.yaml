@@ -13,9 +13,9 @@ run:
   hooks/hooks: {on: [spare, other]}
 cases:
   the only pod of a custom resource may not come back:
-    {ask: [ring], verdict: at-risk, outcome: finishes, exit: 1}
+    {ask: [ring], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk]}
   the last ready backend of a Service goes, though its owner has another pod:
-    {ask: [front], verdict: at-risk, outcome: finishes, exit: 1}
+    {ask: [front], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk]}
   a Deployment that a custom resource writes back is not scaled by hand:
     {ask: [owned], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/findings/0/remedy/text: drain when a short outage is acceptable}}
   a budget whose operator is not known may be lifted:

@@ -51,10 +51,12 @@ cases:
     ask: [pdb, -A, --fail-on, unsafe]
     verdict: unsafe
     exit: 1
+    findings: [pdb-never-allows: unsafe, pdb-overlap: unsafe, pdb-status-uncomputable: unsafe]
   what is accepted is no reason to fail:
     ask: [pdb, -A, --fail-on, unsafe, --accept, pdb-never-allows, --accept, pdb-overlap, --accept, pdb-status-uncomputable]
     verdict: at-risk
     exit: 0
+    findings: [pdb-never-allows: unsafe, pdb-overlap: unsafe, pdb-status-uncomputable: unsafe]
   without the budgets nothing is said to be missing:
     ask: [pdb, -A]
     without: [PodDisruptionBudget]

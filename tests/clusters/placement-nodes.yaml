@@ -22,6 +22,7 @@ run:
     on: [n3, n1]
     labels: *worker
     spec: {containers: [{name: main, readinessProbe: {httpGet: {port: 31443}}}]}
+eachFlags: [--release, gpustack-operator, -n, zone]
 cases:
   one node is all there is:
     ask: [placement, -n, lonely]

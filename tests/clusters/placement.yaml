@@ -83,6 +83,7 @@ run:
     each: [{}, {status: {conditions: [{type: Ready, status: "False"}]}}, {status: {conditions: [{type: Ready, status: "False"}]}}]
   other/half: {on: [n1, n2], each: [{}, {status: {conditions: [{type: Ready, status: "False"}]}}]}
 
+eachFlags: [--release, gpustack-operator, -n, crowded]
 cases:
   an install without a fault:
     ask: [placement, -n, well, --fail-on, at-risk]
@@ -124,10 +125,12 @@ cases:
     ask: [placement, -n, single, --fail-on, at-risk]
     verdict: at-risk
     exit: 1
+    findings: [below-ha-replicas: at-risk, webhook-single-endpoint: at-risk]
   a gate for worse:
     ask: [placement, -n, single, --fail-on, unsafe]
     verdict: at-risk
     exit: 0
+    findings: [below-ha-replicas: at-risk, webhook-single-endpoint: at-risk]
   accepted findings:
     ask: [placement, -n, single, --fail-on, at-risk, --accept, below-ha-replicas, --accept, webhook-single-endpoint=single/webhook]
     verdict: safe

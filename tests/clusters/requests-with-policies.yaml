@@ -7,7 +7,7 @@ run:
   ends/web: {on: [n4, spare]}
 cases:
   its eviction:
-    {ask: [n1], verdict: unknown, outcome: unknown, exit: 3}
+    {ask: [n1], verdict: unknown, outcome: unknown, exit: 3, notAssessed: [whether the validating admission policy evictions admits the eviction of pods of namespace evictions]}
   not where it is deleted:
     {ask: [n1, --disable-eviction], verdict: safe, outcome: finishes, exit: 0, document: {/notAssessed: []}}
   nor an update that nobody makes:
@@ -15,7 +15,7 @@ cases:
   but one that removes a finalizer:
     {ask: [n3], verdict: unknown, outcome: unknown, exit: 3, document: {/evictions/0/action: stuck, /evictions/0/certainty: possible}}
   its end:
-    {ask: [n4], verdict: unknown, outcome: unknown, exit: 3}
+    {ask: [n4], verdict: unknown, outcome: unknown, exit: 3, notAssessed: [whether the validating admission policy ends admits the end of pods of namespace ends]}
   not where it is deleted at once:
     {ask: [n4, --disable-eviction, --grace-period=0], verdict: safe, outcome: finishes, exit: 0}
   nor once it has ended:

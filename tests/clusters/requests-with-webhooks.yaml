@@ -30,7 +30,7 @@ cases:
   of a finished one:
     {ask: [n9, --force], verdict: safe, outcome: finishes, exit: 0}
   one that may be called and has no Service:
-    {ask: [n7], verdict: unknown, outcome: finishes, exit: 3}
+    {ask: [n7], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [whether webhook maybe.example.com is called for the pods of the drain]}
   endpoints that somebody wrote:
     {ask: [n8], verdict: safe, outcome: finishes, exit: 0}
 ---

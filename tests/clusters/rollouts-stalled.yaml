@@ -38,6 +38,7 @@ cases:
     without: [Pod]
     verdict: unknown
     exit: 3
+    notAssessed: [the files hold no pods]
     absent: [rollout-stalls]
 ---
 # A DaemonSet whose new pod comes to the old one's node and needs its port; one that lets the old pod go first.

@@ -12,9 +12,9 @@ cases:
     exit: 1
     document: {/evictions/0/pod: hook-1-0, /evictions/0/action: stuck, /evictions/0/certainty: certain, /evictions/1/pod: web-1-0, /evictions/1/action: stuck, /evictions/1/certainty: possible}
   a pod of the second round is not passed over before the time is out:
-    {ask: [n2, --skip-wait-for-delete-timeout=10, --timeout=45s], verdict: at-risk, outcome: hangs, exit: 1}
+    {ask: [n2, --skip-wait-for-delete-timeout=10, --timeout=45s], verdict: at-risk, outcome: hangs, exit: 1, findings: [finalizer-holds-pod: at-risk]}
   but with a second more:
-    {ask: [n2, --skip-wait-for-delete-timeout=10, --timeout=46s], verdict: at-risk, outcome: finishes, exit: 1}
+    {ask: [n2, --skip-wait-for-delete-timeout=10, --timeout=46s], verdict: at-risk, outcome: finishes, exit: 1, findings: [finalizer-holds-pod: at-risk]}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: hook, namespace: ends}, spec: {selector: {app: hook}, ports: [{port: 443}]}}
 ---

@@ -24,7 +24,7 @@ cases:
       /nodes/2/since: "2026-01-02T00:00:00Z"
       /nodes/2/left/0/why: null
   it is a gate where that is asked for:
-    {ask: [stuck, --fail-on, unsafe], verdict: unsafe, exit: 1}
+    {ask: [stuck, --fail-on, unsafe], verdict: unsafe, exit: 1, findings: [pdb-blocks-drain: unsafe]}
   what is accepted is no reason any more:
     ask: [stuck, --fail-on, at-risk, --accept, "pdb-blocks-drain,node-forgotten=empty"]
     verdict: safe

@@ -15,7 +15,7 @@ cases:
     document:
       /headline/text: "Draining n1 may hang, provided that no PDB protects held. Even then, pod app/held-1-0 may stay Terminating. It is unknown which controller removes the finalizer example.com/backup."
   possible hangs pass where only unsafe fails:
-    {ask: [n1, --fail-on, unsafe], verdict: at-risk, outcome: hangs, exit: 0}
+    {ask: [n1, --fail-on, unsafe], verdict: at-risk, outcome: hangs, exit: 0, findings: [finalizer-holds-pod: at-risk]}
   a pod that was Terminating before may never end:
     {ask: [n2], verdict: at-risk, outcome: hangs, exit: 1, findings: [stuck-terminating: at-risk]}
   without a capture time nobody knows for how long it has been:
@@ -25,7 +25,7 @@ cases:
   but a timeout before that ends the drain:
     {ask: [n1, --skip-wait-for-delete-timeout=60, --timeout=80s], verdict: at-risk, outcome: hangs, exit: 1, findings: [finalizer-holds-pod]}
   and one after it does not:
-    {ask: [n1, --skip-wait-for-delete-timeout=60, --timeout=100s], verdict: at-risk, outcome: finishes, exit: 1}
+    {ask: [n1, --skip-wait-for-delete-timeout=60, --timeout=100s], verdict: at-risk, outcome: finishes, exit: 1, findings: [finalizer-holds-pod: at-risk]}
   a controller that is being deleted makes nothing again:
     {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, findings: [orphaned-pod: at-risk], document: {/evictions/0/replacement/outcome: none}}
 ---

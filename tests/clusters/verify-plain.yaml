@@ -13,7 +13,7 @@ cases:
   what few files leave open is told once:
     {ask: [verify], without: [Lease, EndpointSlice], verdict: unknown, exit: 3, document: {/checks/0/component: 2 workloads, /checks/0/state: unknown}}
   an API server may run where no pod shows it:
-    {ask: [control-plane], without: [EndpointSlice], verdict: unknown, exit: 3}
+    {ask: [control-plane], without: [EndpointSlice], verdict: unknown, exit: 3, notAssessed: [the files hold no endpointslices.discovery.k8s.io]}
   a namespace, where no install is anywhere:
     {ask: [verify, -n, app], verdict: safe, exit: 0}
   a release that is not there:

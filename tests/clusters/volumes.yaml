@@ -19,12 +19,14 @@ cases:
     verdict: at-risk
     outcome: finishes
     exit: 1
+    findings: [eviction-bypasses-budget: at-risk, single-replica: at-risk]
     absent: [volume-pinned, not-assessed]
   a node whose pods have no volumes asks for none of this:
     ask: [n2]
     verdict: at-risk
     outcome: finishes
     exit: 1
+    findings: [single-replica: at-risk]
     without: [PersistentVolumeClaim, PersistentVolume, StorageClass, CSINode, CSIDriver, VolumeAttachment, ResourceClaim, DeviceClass]
     absent: [not-assessed]
   claims that were not read:

@@ -12,7 +12,7 @@ cases:
     exit: 3
     notAssessed: [where the replacement of deployment/app/large fits]
   one that leaves room somewhere:
-    {ask: [n3, --pod-selector=app=small], verdict: at-risk, outcome: finishes, exit: 1, absent: [not-assessed, replacement-pending]}
+    {ask: [n3, --pod-selector=app=small], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [not-assessed, replacement-pending]}
 ---
 apiVersion: v1
 kind: Pod

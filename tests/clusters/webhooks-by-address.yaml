@@ -11,9 +11,9 @@ cases:
   a pod on the host's network answers at the address of its node:
     {ask: [hit], verdict: unsafe, outcome: finishes, exit: 1, findings: [webhook-unserved: unsafe], document: {/unserved/0/name: at-node, /unserved/0/until: never}}
   not at that of another node:
-    {ask: [other], verdict: at-risk, outcome: finishes, exit: 1, absent: [webhook-unserved]}
+    {ask: [other], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [webhook-unserved]}
   nor at another port:
-    {ask: [port], verdict: at-risk, outcome: finishes, exit: 1, absent: [webhook-unserved]}
+    {ask: [port], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [webhook-unserved]}
   a pod answers at its own address:
     {ask: [pod], verdict: unsafe, outcome: finishes, exit: 1, findings: [webhook-unserved: unsafe]}
   one that is not Ready answers nowhere:

@@ -24,6 +24,9 @@ struct Cluster {
     /// `namespace/name` of a Deployment to what it runs.
     #[serde(default)]
     run: BTreeMap<String, Run>,
+    /// Flags for the comparison with `--each`. A cluster with several installations must name one.
+    #[serde(default)]
+    each_flags: Vec<String>,
     /// What is asked, by what it shows.
     cases: BTreeMap<String, Case>,
 }
@@ -102,7 +105,8 @@ pub fn trials(file: &Path) -> Vec<Trial> {
     objects.extend(documents.into_iter().filter(|document| !document.is_null()));
     let (name, input) = (name_of(file), Arc::new(Input::new(objects)));
     let shared = Arc::clone(&input);
-    let each = move || each::check(&["--force".to_owned()], &shared);
+    let flags = [vec!["--force".to_owned()], cluster.each_flags].concat();
+    let each = move || each::check(&flags, &shared);
     let mut trials = vec![Trial::test(format!("each/{name}"), each)];
     for (title, case) in cluster.cases {
         let input = Arc::clone(&input);
@@ -184,7 +188,22 @@ fn merge(into: &mut Value, from: &Value) {
 }
 
 impl Case {
+    /// Rejects a case that would also pass for the wrong reason.
+    fn names_its_cause(&self) -> Result<(), Failed> {
+        let unexplained =
+            self.findings.is_empty() && self.not_assessed.is_empty() && self.document.is_empty();
+        match self.verdict.as_deref() {
+            None if self.says.is_empty() => Err("a case without a `verdict` needs `says`".into()),
+            Some(verdict) if verdict != "safe" && unexplained => Err(format!(
+                "name the cause of `{verdict}` in `findings`, `notAssessed` or `document`"
+            )
+            .into()),
+            _ => Ok(()),
+        }
+    }
+
     fn check(&self, input: &Input) -> Result<(), Failed> {
+        self.names_its_cause()?;
         let mut arguments = self.ask.clone();
         let partial;
         let input = if self.without.is_empty() {
