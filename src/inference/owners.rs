@@ -137,44 +137,51 @@ fn deployments<'a>(
             found.entry(key).or_default().push(set);
         }
     }
-    let of = |((namespace, name), sets): ((String, String), Vec<&ReplicaSet>)| {
-        let pods = snapshot.pods.seen_in(&namespace);
-        let all = sets.iter().map(|set| set.spec.replicas.unwrap_or(1)).sum();
-        let wanted =
-            if sets.len() > 1 { expected(snapshot, &namespace, &sets).unwrap_or(all) } else { all };
-        let labels = without(&sets[0].spec.template.metadata.labels, &[HASH]);
-        let own = |pod: &&Pod| {
-            let owner = pod.metadata.controller();
-            pod.ready()
-                && owner.is_some_and(|owner| sets.iter().any(|set| set.metadata.name == owner.name))
-        };
-        Deployment {
-            metadata: Meta::from(ObjectMeta {
-                name,
-                namespace: namespace.clone().into(),
-                labels: labels.clone().into(),
-                ..ObjectMeta::default()
-            }),
-            spec: DeploymentSpec {
-                replicas: Some(wanted),
-                selector: LabelSelector {
-                    match_labels: labels.clone(),
-                    ..LabelSelector::default()
-                },
-                template: PodTemplate {
-                    metadata: TemplateMeta { labels: labels.into() },
-                    spec: sets[0].spec.template.spec.clone(),
-                },
-                ..DeploymentSpec::default()
-            },
-            status: WorkloadStatus {
-                replicas: all,
-                ready_replicas: i64::try_from(pods.iter().filter(own).count()).unwrap_or(i64::MAX),
-                ..WorkloadStatus::default()
-            },
-        }
+    found
+        .into_iter()
+        .map(|((namespace, name), sets)| infer_deployment(snapshot, namespace, name, &sets))
+        .collect()
+}
+
+/// Reconstructs one Deployment from its ReplicaSets, of which there must be at least one.
+fn infer_deployment(
+    snapshot: &Snapshot,
+    namespace: String,
+    name: String,
+    sets: &[&ReplicaSet],
+) -> Deployment {
+    let pods = snapshot.pods.seen_in(&namespace);
+    let all = sets.iter().map(|set| set.spec.replicas.unwrap_or(1)).sum();
+    let wanted =
+        if sets.len() > 1 { expected(snapshot, &namespace, sets).unwrap_or(all) } else { all };
+    let labels = without(&sets[0].spec.template.metadata.labels, &[HASH]);
+    let own = |pod: &&Pod| {
+        let owner = pod.metadata.controller();
+        pod.ready()
+            && owner.is_some_and(|owner| sets.iter().any(|set| set.metadata.name == owner.name))
     };
-    found.into_iter().map(of).collect()
+    Deployment {
+        metadata: Meta::from(ObjectMeta {
+            name,
+            namespace: namespace.clone().into(),
+            labels: labels.clone().into(),
+            ..ObjectMeta::default()
+        }),
+        spec: DeploymentSpec {
+            replicas: Some(wanted),
+            selector: LabelSelector { match_labels: labels.clone(), ..LabelSelector::default() },
+            template: PodTemplate {
+                metadata: TemplateMeta { labels: labels.into() },
+                spec: sets[0].spec.template.spec.clone(),
+            },
+            ..DeploymentSpec::default()
+        },
+        status: WorkloadStatus {
+            replicas: all,
+            ready_replicas: i64::try_from(pods.iter().filter(own).count()).unwrap_or(i64::MAX),
+            ..WorkloadStatus::default()
+        },
+    }
 }
 
 /// Returns a Deployment's desired replicas during a rollout, when its ReplicaSets run extra pods. A

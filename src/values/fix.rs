@@ -105,19 +105,21 @@ fn why_not(
 
 /// Returns the code and path of each fault that would break something on upgrade.
 fn harm(faults: &[Fault]) -> BTreeSet<(&'static str, String)> {
-    let breaks = |fault: &&Fault| {
-        fault.severity == Severity::Unsafe
-            || matches!(
-                fault.code,
-                Code::ValuesRemovesComponent
-                    | Code::ValuesSpreadRequired
-                    | Code::ValuesTooManyReplicas
-                    | Code::SurgePortCollision
-                    | Code::LeaderElectionDisabled
-            )
-    };
-    let broken = faults.iter().filter(breaks);
+    let broken = faults.iter().filter(|fault| breaks_upgrade(fault));
     broken.map(|fault| (fault.code.as_str(), fault.path.clone())).collect()
+}
+
+/// Returns whether upgrading with this fault would break something.
+fn breaks_upgrade(fault: &Fault) -> bool {
+    fault.severity == Severity::Unsafe
+        || matches!(
+            fault.code,
+            Code::ValuesRemovesComponent
+                | Code::ValuesSpreadRequired
+                | Code::ValuesTooManyReplicas
+                | Code::SurgePortCollision
+                | Code::LeaderElectionDisabled
+        )
 }
 
 /// Returns the files with `fixes` applied.

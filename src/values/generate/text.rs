@@ -35,16 +35,20 @@ fn block(value: &Value, indent: &str) -> String {
     match value {
         Value::Map(entries) if !entries.is_empty() => format!("\n{}", fields(entries, &below)),
         Value::List(items) if items.iter().any(|item| matches!(item, Value::Map(_))) => {
-            let item = |item: &Value| match item {
-                Value::Map(entries) => {
-                    let text = fields(entries, &format!("{below}  "));
-                    format!("{below}- {}", text.trim_start())
-                }
-                other => format!("{below}- {}\n", flow(other)),
-            };
-            format!("\n{}", items.iter().map(item).collect::<String>())
+            format!("\n{}", items.iter().map(|item| list_item(item, &below)).collect::<String>())
         }
         short => format!(" {}\n", flow(short)),
+    }
+}
+
+/// Renders one item of a block list, indented by `below`.
+fn list_item(item: &Value, below: &str) -> String {
+    match item {
+        Value::Map(entries) => {
+            let text = fields(entries, &format!("{below}  "));
+            format!("{below}- {}", text.trim_start())
+        }
+        other => format!("{below}- {}\n", flow(other)),
     }
 }
 

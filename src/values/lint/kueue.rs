@@ -24,11 +24,6 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
 }
 
 fn configuration(chart: &Chart<'_>, entry: &Entry, text: &str, found: &mut Vec<Fault>) {
-    let refused = |message: String| {
-        Fault::at(Code::ValuesRefused, entry.at, PATH, message)
-            .so("Kueue does not start, and no pod of its namespaces can be created")
-            .fix("start from the chart's own text: helm show values")
-    };
     let config = match Values::plain(Source::text("it", text)) {
         Ok(config) => config,
         Err(error) => {
@@ -38,16 +33,21 @@ fn configuration(chart: &Chart<'_>, entry: &Entry, text: &str, found: &mut Vec<F
                 .map(|place| format!(" in its line {}", place.line))
                 .unwrap_or_default();
             found.push(
-                refused(format!("Kueue's configuration is no YAML{line}: {}", error.what))
-                    .renders("a key `Error`"),
+                invalid_configuration(
+                    entry,
+                    format!("Kueue's configuration is no YAML{line}: {}", error.what),
+                )
+                .renders("a key `Error`"),
             );
             return;
         }
     };
     if let Some(missing) = ["apiVersion", "kind"].into_iter().find(|key| config.get(key).is_none())
     {
-        found
-            .push(refused(format!("Kueue's configuration has no {missing}")).renders("as written"));
+        found.push(
+            invalid_configuration(entry, format!("Kueue's configuration has no {missing}"))
+                .renders("as written"),
+        );
         return;
     }
     let frameworks =
@@ -85,6 +85,13 @@ fn configuration(chart: &Chart<'_>, entry: &Entry, text: &str, found: &mut Vec<F
         let at = within(chart, entry, &config.sources[0], elect.at);
         found.extend(not_elected(chart, ComponentId::Kueue, at, PATH));
     }
+}
+
+/// Builds the fault for a configuration that Kueue cannot load.
+fn invalid_configuration(entry: &Entry, message: String) -> Fault {
+    Fault::at(Code::ValuesRefused, entry.at, PATH, message)
+        .so("Kueue does not start, and no pod of its namespaces can be created")
+        .fix("start from the chart's own text: helm show values")
 }
 
 /// Maps a span in an embedded block scalar to the file. Falls back to the span of its key.

@@ -123,15 +123,17 @@ pub fn lint(chart: &Chart<'_>) -> Vec<Fault> {
 
 /// Adds the subchart prefix to each values key that `text` mentions.
 fn settled(text: &str, home: Home) -> String {
-    let word = |word: &str| {
-        let path = word.trim_matches(|letter: char| !letter.is_ascii_alphanumeric());
-        let known = path.contains('.') && !path.starts_with("global.");
-        match known && keys::takes(path).is_some() {
-            true => word.replacen(path, &home.key(path), 1),
-            false => word.to_owned(),
-        }
-    };
-    text.split(' ').map(word).collect::<Vec<_>>().join(" ")
+    text.split(' ').map(|word| prefix_key(word, home)).collect::<Vec<_>>().join(" ")
+}
+
+/// Adds the subchart prefix to a word if it is a values key, keeping any punctuation around it.
+fn prefix_key(word: &str, home: Home) -> String {
+    let path = word.trim_matches(|letter: char| !letter.is_ascii_alphanumeric());
+    let known = path.contains('.') && !path.starts_with("global.");
+    match known && keys::takes(path).is_some() {
+        true => word.replacen(path, &home.key(path), 1),
+        false => word.to_owned(),
+    }
 }
 
 impl Fault {

@@ -162,13 +162,17 @@ fn added(chart: &Chart<'_>, item: &Node, right: &str) -> Option<Edit> {
 /// Returns the labels that distinguish a component's pods from all others.
 fn own_labels(chart: &Chart<'_>, id: ComponentId) -> Value {
     let labels = pod_labels(chart, id);
-    let telling = |key: &str| match id {
+    let told = labels.into_iter().filter(|(key, _)| identifies_component(id, key));
+    map(told.filter_map(|(key, value)| Some((key, Value::Text(value?)))))
+}
+
+/// Returns whether a label key is one of those that identify the component's pods.
+fn identifies_component(id: ComponentId, key: &str) -> bool {
+    match id {
         ComponentId::NfsController | ComponentId::S3Controller => key == "app",
         ComponentId::Worker => [PART_OF, COMPONENT].contains(&key),
         _ => [NAME, "control-plane", "role"].contains(&key),
-    };
-    let told = labels.into_iter().filter(|(key, _)| telling(key));
-    map(told.filter_map(|(key, value)| Some((key, Value::Text(value?)))))
+    }
 }
 
 /// A wildcard prefix in a label value, for the part that depends on the release name.
