@@ -10,16 +10,16 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::creation::named_account;
 use crate::kubernetes::workloads;
 
-use super::missing;
+use super::permanent_read_failure;
 
 /// Adds the unread service accounts, priority classes and runtime classes that pods refer to.
 pub(super) fn from_pods(snapshot: &mut Snapshot) {
     let accounts = service_accounts(snapshot);
-    let priorities = match missing(snapshot, Kind::PriorityClass) {
+    let priorities = match permanent_read_failure(snapshot, Kind::PriorityClass) {
         Some(_) => priority_classes(snapshot),
         None => Vec::new(),
     };
-    let runtimes = match missing(snapshot, Kind::RuntimeClass) {
+    let runtimes = match permanent_read_failure(snapshot, Kind::RuntimeClass) {
         Some(_) => runtime_classes(snapshot),
         None => Vec::new(),
     };
@@ -65,7 +65,7 @@ fn priority_classes(snapshot: &Snapshot) -> Vec<PriorityClass> {
                 template.spec.priority_class_name.as_deref().unwrap_or("").is_empty()
             };
             PriorityClass {
-                metadata: named(name),
+                metadata: meta_with_name(name),
                 value: pod.spec.priority.unwrap_or(0),
                 preemption_policy: pod.spec.preemption_policy.clone(),
                 global_default: owner.template().is_some_and(unnamed),
@@ -80,7 +80,7 @@ fn runtime_classes(snapshot: &Snapshot) -> Vec<RuntimeClass> {
     for pod in snapshot.pods.seen() {
         if let Some(name) = pod.spec.runtime_class_name.as_deref().filter(|name| !name.is_empty()) {
             found.entry(name).or_insert_with(|| RuntimeClass {
-                metadata: named(name),
+                metadata: meta_with_name(name),
                 overhead: RuntimeOverhead { pod_fixed: (*pod.spec.overhead).clone() },
                 ..RuntimeClass::default()
             });
@@ -89,6 +89,6 @@ fn runtime_classes(snapshot: &Snapshot) -> Vec<RuntimeClass> {
     found.into_values().collect()
 }
 
-fn named(name: &str) -> Meta {
+fn meta_with_name(name: &str) -> Meta {
     Meta::from(ObjectMeta { name: name.to_owned(), ..ObjectMeta::default() })
 }

@@ -16,11 +16,11 @@ use crate::kubernetes::eviction;
 use crate::kubernetes::workloads::{self, replica_set, stateful_set};
 
 /// The label that a Deployment uses to tell the pods of its ReplicaSets apart.
-const HASH: &str = "pod-template-hash";
+const TEMPLATE_HASH_LABEL: &str = "pod-template-hash";
 
 /// Labels that differ per pod and are not part of a template. The topology labels are copied from
 /// the node on binding (`plugin/pkg/admission/podtopologylabels/admission.go`).
-const OWN: [&str; 5] = [
+const PER_POD_LABELS: [&str; 5] = [
     "apps.kubernetes.io/pod-index",
     "batch.kubernetes.io/job-completion-index",
     "statefulset.kubernetes.io/pod-name",
@@ -43,7 +43,7 @@ pub(super) fn from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
             owned.entry(key).or_default().push(pod);
         }
     }
-    let mut made = Made::default();
+    let mut made = InferredControllers::default();
     for ((kind, _, name), pods) in &owned {
         made.add(snapshot, *kind, name, pods);
     }
@@ -52,7 +52,7 @@ pub(super) fn from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
     let inferred = Vec::from_iter(inferred);
     let sets = made.replica_sets.iter().chain(snapshot.replica_sets.seen());
     let deployments = match unread.contains(&Kind::Deployment) {
-        true => deployments(sets, snapshot),
+        true => infer_deployments(sets, snapshot),
         false => Vec::new(),
     };
     let known = |namespace: &str| snapshot.deployments.in_namespace(namespace).is_ok();
@@ -73,7 +73,7 @@ pub(super) fn from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
 }
 
 #[derive(Default)]
-struct Made {
+struct InferredControllers {
     replica_sets: Vec<ReplicaSet>,
     controllers: Vec<ReplicaSet>,
     stateful_sets: Vec<StatefulSet>,
@@ -81,22 +81,27 @@ struct Made {
     jobs: Vec<Job>,
 }
 
-impl Made {
+impl InferredControllers {
     fn add(&mut self, snapshot: &Snapshot, kind: Kind, name: &str, pods: &[&Pod]) {
         // A Terminating pod has already been replaced or is no longer wanted.
         let active = Vec::from_iter(pods.iter().filter(|pod| !pod.metadata.terminating()));
         let first = match kind {
-            Kind::StatefulSet => of_newest_revision(pods),
+            Kind::StatefulSet => newest_revision_pod(pods),
             _ => active.first().map_or(pods[0], |pod| **pod),
         };
         let count = i64::try_from(active.len()).unwrap_or(i64::MAX);
-        let template = template(first);
+        let template = template_from_pod(first);
         match kind {
             Kind::ReplicaSet | Kind::ReplicationController => {
                 let deployment = deployment_of(snapshot, first, name);
-                let deployment = deployment.map(|name| reference("apps/v1", "Deployment", &name));
+                let deployment =
+                    deployment.map(|name| controller_reference("apps/v1", "Deployment", &name));
                 let set = ReplicaSet {
-                    metadata: meta(first, name, deployment.or_else(|| rollout_of(first, name))),
+                    metadata: controller_meta(
+                        first,
+                        name,
+                        deployment.or_else(|| rollout_of(first, name)),
+                    ),
                     spec: ReplicaSetSpec { replicas: Some(count), template },
                     ..ReplicaSet::default()
                 };
@@ -105,17 +110,19 @@ impl Made {
                     _ => self.controllers.push(set),
                 }
             }
-            Kind::StatefulSet => self.stateful_sets.push(stateful(name, pods, first, template)),
+            Kind::StatefulSet => {
+                self.stateful_sets.push(infer_stateful_set(name, pods, first, template))
+            }
             Kind::DaemonSet => self.daemon_sets.push(DaemonSet {
-                metadata: meta(first, name, None),
+                metadata: controller_meta(first, name, None),
                 spec: DaemonSetSpec { template, ..DaemonSetSpec::default() },
                 status: DaemonSetStatus {
                     desired_number_scheduled: count,
-                    number_ready: ready(pods),
+                    number_ready: count_ready(pods),
                 },
             }),
             Kind::Job => self.jobs.push(Job {
-                metadata: meta(first, name, None),
+                metadata: controller_meta(first, name, None),
                 spec: JobSpec { parallelism: Some(count.max(1)), template, ..JobSpec::default() },
                 ..Job::default()
             }),
@@ -126,7 +133,7 @@ impl Made {
 
 /// Reconstructs the Deployments that own `sets`. The replica count is the sum over the ReplicaSets,
 /// unless a PDB gives the real count during a rollout.
-fn deployments<'a>(
+fn infer_deployments<'a>(
     sets: impl Iterator<Item = &'a ReplicaSet>,
     snapshot: &Snapshot,
 ) -> Vec<Deployment> {
@@ -152,9 +159,12 @@ fn infer_deployment(
 ) -> Deployment {
     let pods = snapshot.pods.seen_in(&namespace);
     let all = sets.iter().map(|set| set.spec.replicas.unwrap_or(1)).sum();
-    let wanted =
-        if sets.len() > 1 { expected(snapshot, &namespace, sets).unwrap_or(all) } else { all };
-    let labels = without(&sets[0].spec.template.metadata.labels, &[HASH]);
+    let wanted = if sets.len() > 1 {
+        replicas_from_pdb(snapshot, &namespace, sets).unwrap_or(all)
+    } else {
+        all
+    };
+    let labels = without_labels(&sets[0].spec.template.metadata.labels, &[TEMPLATE_HASH_LABEL]);
     let own = |pod: &&Pod| {
         let owner = pod.metadata.controller();
         pod.ready()
@@ -187,7 +197,7 @@ fn infer_deployment(
 /// Returns a Deployment's desired replicas during a rollout, when its ReplicaSets run extra pods. A
 /// PDB that selects only its pods has that number in `status.expectedPods`, unless `minAvailable`
 /// is an integer (`pkg/controller/disruption/disruption.go`, getExpectedPodCount).
-fn expected(snapshot: &Snapshot, namespace: &str, sets: &[&ReplicaSet]) -> Option<i64> {
+fn replicas_from_pdb(snapshot: &Snapshot, namespace: &str, sets: &[&ReplicaSet]) -> Option<i64> {
     let own = |pod: &Pod| {
         let owner = pod.metadata.controller();
         owner.is_some_and(|owner| sets.iter().any(|set| set.metadata.name == owner.name))
@@ -208,10 +218,14 @@ fn expected(snapshot: &Snapshot, namespace: &str, sets: &[&ReplicaSet]) -> Optio
 /// `rollout/sync.go`).
 fn rollout_of(pod: &Pod, set: &str) -> Option<OwnerReference> {
     let hash = pod.metadata.labels.text("rollouts-pod-template-hash")?;
-    Some(reference("argoproj.io/v1alpha1", "Rollout", set.strip_suffix(hash)?.strip_suffix('-')?))
+    Some(controller_reference(
+        "argoproj.io/v1alpha1",
+        "Rollout",
+        set.strip_suffix(hash)?.strip_suffix('-')?,
+    ))
 }
 
-fn reference(api_version: &str, kind: &str, name: &str) -> OwnerReference {
+fn controller_reference(api_version: &str, kind: &str, name: &str) -> OwnerReference {
     let [api_version, kind, name] = [api_version, kind, name].map(str::to_owned);
     OwnerReference { api_version, kind, name, uid: String::new(), controller: true }
 }
@@ -223,14 +237,14 @@ fn deployment_of(snapshot: &Snapshot, pod: &Pod, set: &str) -> Option<String> {
     if let Some(key) = key {
         return Some(key.name);
     }
-    let hash = pod.metadata.labels.text(HASH)?;
+    let hash = pod.metadata.labels.text(TEMPLATE_HASH_LABEL)?;
     let name = set.strip_suffix(hash)?.strip_suffix('-')?;
     Some(name.to_owned())
 }
 
 /// Returns a pod of the revision that a StatefulSet is rolling out, which is the one that started
 /// last. Ties go to the highest ordinal, where a rollout begins.
-fn of_newest_revision<'a>(pods: &[&'a Pod]) -> &'a Pod {
+fn newest_revision_pod<'a>(pods: &[&'a Pod]) -> &'a Pod {
     let mut revisions: BTreeMap<Option<&str>, Vec<&Pod>> = BTreeMap::new();
     for pod in pods {
         revisions.entry(stateful_set::revision(pod)).or_default().push(pod);
@@ -243,7 +257,12 @@ fn of_newest_revision<'a>(pods: &[&'a Pod]) -> &'a Pod {
 }
 
 /// Reconstructs a StatefulSet from its pods. `first` is the pod that `template` was taken from.
-fn stateful(name: &str, pods: &[&Pod], first: &Pod, mut template: PodTemplate) -> StatefulSet {
+fn infer_stateful_set(
+    name: &str,
+    pods: &[&Pod],
+    first: &Pod,
+    mut template: PodTemplate,
+) -> StatefulSet {
     let ordinals = || pods.iter().filter_map(|pod| stateful_set::ordinal(&pod.metadata.name));
     let start = ordinals().min().unwrap_or(0);
     let update = stateful_set::revision(first);
@@ -277,7 +296,7 @@ fn stateful(name: &str, pods: &[&Pod], first: &Pod, mut template: PodTemplate) -
         !made
     });
     StatefulSet {
-        metadata: meta(first, name, None),
+        metadata: controller_meta(first, name, None),
         spec: StatefulSetSpec {
             replicas: Some(ordinals().max().unwrap_or(0) - start + 1),
             template,
@@ -289,28 +308,30 @@ fn stateful(name: &str, pods: &[&Pod], first: &Pod, mut template: PodTemplate) -
     }
 }
 
-fn meta(pod: &Pod, name: &str, owner: Option<OwnerReference>) -> Meta {
+fn controller_meta(pod: &Pod, name: &str, owner: Option<OwnerReference>) -> Meta {
     Meta::from(ObjectMeta {
         name: name.to_owned(),
         namespace: pod.metadata.namespace.clone(),
-        labels: without(&pod.metadata.labels, &OWN).into(),
+        labels: without_labels(&pod.metadata.labels, &PER_POD_LABELS).into(),
         owner_references: Vec::from_iter(owner).into(),
         ..ObjectMeta::default()
     })
 }
 
-fn template(pod: &Pod) -> PodTemplate {
+fn template_from_pod(pod: &Pod) -> PodTemplate {
     PodTemplate {
-        metadata: TemplateMeta { labels: without(&pod.metadata.labels, &OWN).into() },
+        metadata: TemplateMeta {
+            labels: without_labels(&pod.metadata.labels, &PER_POD_LABELS).into(),
+        },
         spec: pod.spec.clone(),
     }
 }
 
-fn without(labels: &StringMap, names: &[&str]) -> StringMap {
+fn without_labels(labels: &StringMap, names: &[&str]) -> StringMap {
     let kept = labels.iter().filter(|(name, _)| !names.contains(&name.as_str()));
     kept.map(|(name, value)| (name.clone(), value.clone())).collect()
 }
 
-fn ready(pods: &[&Pod]) -> i64 {
+fn count_ready(pods: &[&Pod]) -> i64 {
     i64::try_from(pods.iter().filter(|pod| pod.ready()).count()).unwrap_or(i64::MAX)
 }

@@ -30,7 +30,7 @@ fn dump() -> Snapshot {
 }
 
 #[test]
-fn pods_tell_of_their_controllers() {
+fn infers_controllers_from_pods() {
     let mut snapshot = dump();
     assume(&mut snapshot);
     let web = snapshot.deployments.find("app", "web").unwrap();
@@ -48,7 +48,7 @@ fn pods_tell_of_their_controllers() {
 }
 
 #[test]
-fn pods_tell_of_what_admitted_them() {
+fn infers_admission_objects_from_pods() {
     let mut snapshot = dump();
     assume(&mut snapshot);
     assert_eq!(snapshot.priority_classes.find("", "high").unwrap().value, 7);
@@ -57,7 +57,7 @@ fn pods_tell_of_what_admitted_them() {
 }
 
 #[test]
-fn the_chart_tells_whom_the_api_server_calls() {
+fn infers_webhooks_from_chart_components() {
     let mut snapshot = dump();
     assume(&mut snapshot);
     let webhooks = snapshot.validating_webhooks.all().unwrap();
@@ -66,7 +66,7 @@ fn the_chart_tells_whom_the_api_server_calls() {
 }
 
 #[test]
-fn what_was_read_is_left_as_it_is_and_what_no_pod_tells_stays_unknown() {
+fn leaves_read_and_uninferable_kinds_unchanged() {
     let mut snapshot = dump();
     snapshot.objects.cover(Kind::Deployment, Scope::Cluster, Ok(()));
     assume(&mut snapshot);

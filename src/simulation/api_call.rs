@@ -20,7 +20,7 @@ pub struct ApiCall {
 
 impl ApiCall {
     /// Records admission obstacles other than webhooks, and returns gaps for the undecidable ones.
-    pub fn heed(&mut self, obstacles: Vec<Obstacle>, class: Class) -> Vec<Gap> {
+    pub fn add_obstacles(&mut self, obstacles: Vec<Obstacle>, class: Class) -> Vec<Gap> {
         let mut gaps = Vec::new();
         for obstacle in obstacles {
             gaps.push(match obstacle {

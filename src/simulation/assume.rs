@@ -56,7 +56,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_combination_from_the_best_to_the_worst() {
+    fn lists_every_combination_from_best_to_worst() {
         let ways = Assume::ways(&BTreeSet::from([Class::Budgets, Class::Nodes, Class::Calls]));
         assert_eq!(ways.len(), 12);
         assert_eq!(ways[0], Assume::default());

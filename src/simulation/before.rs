@@ -28,7 +28,7 @@ pub struct Before<'a> {
     /// The pods on each node.
     pub placement: Placement<'a>,
     /// Membership caches, keyed by namespace.
-    members: Rc<RefCell<HashMap<String, Members>>>,
+    members: Rc<RefCell<HashMap<String, NamespaceIndex>>>,
     /// Where the control plane runs. No drain moves it.
     pub control_plane: Rc<Result<ControlPlane<'a>, NotRead>>,
     leases: Rc<OnceCell<ByHolder>>,
@@ -62,7 +62,7 @@ pub struct Member {
 /// The pods of one namespace by workload, PDB and Service port. Entries are computed on first use,
 /// because each one scans the whole namespace.
 #[derive(Clone, Debug, Default)]
-struct Members {
+struct NamespaceIndex {
     workloads: OnceCell<HashMap<WorkloadKey, Rc<Vec<Made>>>>,
     budgets: HashMap<*const PodDisruptionBudget, (Pods, bool)>,
     routes: HashMap<(*const Service, *const ServicePort), Pods>,
@@ -79,7 +79,7 @@ impl<'a> Before<'a> {
     pub fn new(snapshot: &'a Snapshot) -> Self {
         let placement = Placement::new(snapshot);
         Self {
-            unexplained: Rc::new(unexplained(&placement)),
+            unexplained: Rc::new(find_unexplained_pending(&placement)),
             placement,
             members: Rc::default(),
             control_plane: Rc::new(ControlPlane::find(snapshot)),
@@ -96,7 +96,7 @@ impl<'a> Before<'a> {
         let members = Rc::make_mut(&mut self.members).get_mut();
         for pod in pods {
             let (old, new) = (self.placement.snapshot().pods.at(*pod), snapshot.pods.at(*pod));
-            if !belong_alike(old, new) {
+            if !same_memberships(old, new) {
                 members.remove(&*new.metadata.namespace);
             }
             if old.node().is_none() || new.node().is_none() {
@@ -123,7 +123,7 @@ impl<'a> Before<'a> {
         self.snapshot().pods.at(pod)
     }
 
-    fn members(&self, namespace: &str) -> RefMut<'_, Members> {
+    fn members(&self, namespace: &str) -> RefMut<'_, NamespaceIndex> {
         RefMut::map(self.members.borrow_mut(), |all| all.entry(namespace.to_owned()).or_default())
     }
 
@@ -160,13 +160,13 @@ impl<'a> Before<'a> {
 
     /// Returns the pods in the snapshot that a PDB selects, and whether another PDB also selects
     /// any of them.
-    pub fn under(&self, budget: &PodDisruptionBudget) -> (Pods, bool) {
+    pub fn pods_selected_by(&self, budget: &PodDisruptionBudget) -> (Pods, bool) {
         let mut members = self.members(&budget.metadata.namespace);
         let known = members.budgets.entry(&raw const *budget);
-        known.or_insert_with(|| self.selected(budget)).clone()
+        known.or_insert_with(|| self.compute_selected_pods(budget)).clone()
     }
 
-    fn selected(&self, budget: &PodDisruptionBudget) -> (Pods, bool) {
+    fn compute_selected_pods(&self, budget: &PodDisruptionBudget) -> (Pods, bool) {
         let namespace = &budget.metadata.namespace;
         let selects = |budget, pod: &PodId| eviction::selects(budget, self.pod(*pod));
         let pods = self.in_namespace(namespace).filter(|pod| selects(budget, pod));
@@ -221,7 +221,7 @@ impl<'a> Before<'a> {
 }
 
 /// Finds the pods that the scheduler marked Unschedulable although a node appears to fit them.
-fn unexplained(placement: &Placement<'_>) -> BTreeMap<(String, String), String> {
+fn find_unexplained_pending(placement: &Placement<'_>) -> BTreeMap<(String, String), String> {
     let pods = &placement.snapshot().pods;
     let mut found = BTreeMap::new();
     for alike in pending::unbound(pods) {
@@ -249,7 +249,7 @@ fn unexplained(placement: &Placement<'_>) -> BTreeMap<(String, String), String> 
 
 /// Returns whether `new` belongs to the same workload, PDBs and Service ports as the pod that it
 /// replaces.
-fn belong_alike(old: &Pod, new: &Pod) -> bool {
+fn same_memberships(old: &Pod, new: &Pod) -> bool {
     old.metadata.labels == new.metadata.labels
         && old.metadata.controller() == new.metadata.controller()
         && answers(old) == answers(new)

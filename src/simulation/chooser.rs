@@ -1,8 +1,8 @@
 //! Resolves the nondeterministic choices of a simulation run: which of the best nodes the scheduler
 //! picks, which request arrives first, and how long something takes.
 //!
-//! A run does not know which mode its chooser is in. [`Chooser::drawn`] picks at random from a
-//! fixed seed, so the same cluster always gets the same answer. [`Chooser::listed`] enumerates the
+//! A run does not know which mode its chooser is in. [`Chooser::random`] picks at random from a
+//! fixed seed, so the same cluster always gets the same answer. [`Chooser::exhaustive`] enumerates the
 //! tree of choices depth-first, one path per run.
 
 use fastrand::Rng;
@@ -10,34 +10,34 @@ use fastrand::Rng;
 /// The source of the choices in a simulation run.
 #[derive(Debug)]
 pub struct Chooser {
-    way: Way,
+    mode: Mode,
     /// The product of the option counts along the current path, which estimates the number of
     /// paths.
-    ways: usize,
+    path_estimate: usize,
 }
 
 #[derive(Debug)]
-enum Way {
-    Drawn(Rng),
-    Listed { forks: Vec<Fork>, next: usize },
+enum Mode {
+    Random(Rng),
+    Exhaustive { forks: Vec<ChoicePoint>, next: usize },
 }
 
 /// A choice point on the current path.
 #[derive(Debug)]
-struct Fork {
+struct ChoicePoint {
     taken: usize,
     of: usize,
 }
 
 impl Chooser {
     /// Creates a chooser that picks at random from `seed`.
-    pub fn drawn(seed: u64) -> Self {
-        Self { way: Way::Drawn(Rng::with_seed(seed)), ways: 1 }
+    pub fn random(seed: u64) -> Self {
+        Self { mode: Mode::Random(Rng::with_seed(seed)), path_estimate: 1 }
     }
 
     /// Creates an exhaustive chooser at its first path. [`Chooser::advance`] moves to the next.
-    pub fn listed() -> Self {
-        Self { way: Way::Listed { forks: Vec::new(), next: 0 }, ways: 1 }
+    pub fn exhaustive() -> Self {
+        Self { mode: Mode::Exhaustive { forks: Vec::new(), next: 0 }, path_estimate: 1 }
     }
 
     /// Picks an index in `0..of`.
@@ -45,12 +45,12 @@ impl Chooser {
         if of < 2 {
             return 0;
         }
-        self.ways = self.ways.saturating_mul(of);
-        match &mut self.way {
-            Way::Drawn(chance) => chance.usize(..of),
-            Way::Listed { forks, next } => {
+        self.path_estimate = self.path_estimate.saturating_mul(of);
+        match &mut self.mode {
+            Mode::Random(rng) => rng.usize(..of),
+            Mode::Exhaustive { forks, next } => {
                 if forks.len() == *next {
-                    forks.push(Fork { taken: 0, of });
+                    forks.push(ChoicePoint { taken: 0, of });
                 }
                 *next += 1;
                 forks[*next - 1].taken
@@ -59,20 +59,20 @@ impl Chooser {
     }
 
     /// Picks a boolean.
-    pub fn either(&mut self) -> bool {
+    pub fn pick_bool(&mut self) -> bool {
         self.pick(2) == 1
     }
 
     /// Estimates the total number of paths from the choices made on the current one.
-    pub fn ways(&self) -> usize {
-        self.ways
+    pub fn path_estimate(&self) -> usize {
+        self.path_estimate
     }
 
     /// Moves to the next unexplored path by changing the last choice that has an option left.
     /// Returns `false` if there is none. A random chooser always returns `true`.
     pub fn advance(&mut self) -> bool {
-        self.ways = 1;
-        let Way::Listed { forks, next } = &mut self.way else {
+        self.path_estimate = 1;
+        let Mode::Exhaustive { forks, next } = &mut self.mode else {
             return true;
         };
         *next = 0;
@@ -99,23 +99,23 @@ mod tests {
     }
 
     #[test]
-    fn listed_goes_through_every_way_once() {
-        let mut chooser = Chooser::listed();
-        let mut seen = vec![(play(&mut chooser), chooser.ways())];
+    fn exhaustive_chooser_visits_every_path_once() {
+        let mut chooser = Chooser::exhaustive();
+        let mut seen = vec![(play(&mut chooser), chooser.path_estimate())];
         while chooser.advance() {
-            seen.push((play(&mut chooser), chooser.ways()));
+            seen.push((play(&mut chooser), chooser.path_estimate()));
         }
         assert_eq!(seen, [((0, 0), 3), ((1, 10), 6), ((1, 11), 6), ((2, 0), 3)]);
     }
 
     #[test]
-    fn chance_is_the_same_each_time() {
+    fn random_chooser_is_deterministic_per_seed() {
         let drawn = |seed| {
-            let mut chooser = Chooser::drawn(seed);
+            let mut chooser = Chooser::random(seed);
             (0..20).map(|_| play(&mut chooser)).collect::<Vec<_>>()
         };
         assert_eq!(drawn(1), drawn(1));
         assert_ne!(drawn(1), drawn(2));
-        assert_eq!(Chooser::drawn(1).pick(1), 0);
+        assert_eq!(Chooser::random(1).pick(1), 0);
     }
 }

@@ -14,7 +14,7 @@ use crate::kubernetes::scheduling::{
 };
 
 use super::model::Model;
-use super::plays::related;
+use super::plays::constrain_each_other;
 
 /// A group of equivalent Pending pods that compete with replacements. Pods are grouped if they have
 /// the same controller, or if they need the same from a node and only compete for resources.
@@ -73,7 +73,7 @@ pub(super) fn pending_rivals<'a>(model: &Model<'a>) -> Vec<PendingRival<'a>> {
     let mut pending_rivals: Vec<PendingRival<'a>> = Vec::new();
     for pending_rival in kinds.iter().filter_map(|kind| PendingRival::new(model, &placement, kind))
     {
-        match pending_rivals.iter_mut().find(|other| other.is_like(&pending_rival)) {
+        match pending_rivals.iter_mut().find(|other| other.is_equivalent(&pending_rival)) {
             Some(other) => other.load.add(&pending_rival.load, 1),
             None => pending_rivals.push(pending_rival),
         }
@@ -83,14 +83,18 @@ pub(super) fn pending_rivals<'a>(model: &Model<'a>) -> Vec<PendingRival<'a>> {
 
 /// Binds unrelated Pending pods to the uncordoned nodes ahead of any replacement. Returns the pods
 /// that fit.
-pub(super) fn take_places<'a>(model: &Model<'a>, placement: &mut Placement<'a>) -> Vec<&'a Pod> {
+pub(super) fn schedule_rivals_first<'a>(
+    model: &Model<'a>,
+    placement: &mut Placement<'a>,
+) -> Vec<&'a Pod> {
     let mut placed = Vec::new();
     for kind in model.before.unbound() {
         for pod in kind.iter().map(|index| model.before.pod(*index)) {
             let fits = |node: &&NodeId| {
                 scheduling::decide_on(placement, &Incoming::of(pod), **node) == Decision::Fits
             };
-            let Some(node) = model.nodes.iter().find(fits).filter(|_| !plays(model, pod)) else {
+            let Some(node) = model.nodes.iter().find(fits).filter(|_| !is_simulated(model, pod))
+            else {
                 break;
             };
             placement.bind(*node, Occupant::of(pod));
@@ -101,7 +105,7 @@ pub(super) fn take_places<'a>(model: &Model<'a>, placement: &mut Placement<'a>) 
 }
 
 /// Returns whether a Pending pod is part of the simulation.
-fn plays(model: &Model<'_>, pod: &Pod) -> bool {
+fn is_simulated(model: &Model<'_>, pod: &Pod) -> bool {
     model.waiting.iter().any(|waiting| std::ptr::eq(waiting.pod, pod))
 }
 
@@ -109,8 +113,10 @@ impl<'a> PendingRival<'a> {
     /// Builds a group from equivalent pods. Returns `None` if they are all part of the simulation,
     /// or if no node fits them.
     fn new(model: &Model<'a>, placement: &Placement<'a>, kind: &[PodId]) -> Option<Self> {
-        let pod =
-            kind.iter().map(|index| model.before.pod(*index)).find(|pod| !plays(model, pod))?;
+        let pod = kind
+            .iter()
+            .map(|index| model.before.pod(*index))
+            .find(|pod| !is_simulated(model, pod))?;
         let incoming = Incoming::of(pod);
         let mut load = Load::default();
         load.add(&Load::of(&incoming), kind.len());
@@ -122,12 +128,12 @@ impl<'a> PendingRival<'a> {
             nominated: placement.index(&pod.status.nominated_node_name),
             indifferent: false,
         };
-        new.indifferent = new.is_indifferent(model);
-        (!new.nodes(placement).is_empty()).then_some(new)
+        new.indifferent = new.competes_only_for_resources(model);
+        (!new.feasible_nodes(placement).is_empty()).then_some(new)
     }
 
     /// Returns the nodes on which one of the pods may fit.
-    fn nodes(&self, placement: &Placement<'a>) -> NodeSet {
+    fn feasible_nodes(&self, placement: &Placement<'a>) -> NodeSet {
         let mut nodes: NodeSet = self.nominated.into_iter().collect();
         for taking in scheduling::fitting(placement, &self.prepared).values() {
             nodes.add(taking);
@@ -135,51 +141,55 @@ impl<'a> PendingRival<'a> {
         nodes
     }
 
-    fn is_indifferent(&self, model: &Model<'a>) -> bool {
+    fn competes_only_for_resources(&self, model: &Model<'a>) -> bool {
         let waiting = model.waiting.iter().map(|waiting| Incoming::of(waiting.pod));
         let templates = model.controllers.iter().filter_map(|controller| controller.template);
         self.nominated.is_none()
             && scheduling::nodes_decide_alone(&model.placement, &self.prepared)
-            && !waiting.chain(templates).any(|pod| self.is_minded_by(&pod))
+            && !waiting.chain(templates).any(|pod| self.constrains(&pod))
     }
 
-    fn is_like(&self, other: &Self) -> bool {
+    fn is_equivalent(&self, other: &Self) -> bool {
         self.indifferent
             && other.indifferent
             && self.prepared.asks_the_same_of_a_node(&other.prepared)
     }
 
     /// Returns whether the group's placement affects `pod` other than through resource usage.
-    pub(super) fn is_minded_by(&self, pod: &Incoming<'a>) -> bool {
-        related(pod, &self.incoming) || shares_claim(pod, &self.incoming)
+    pub(super) fn constrains(&self, pod: &Incoming<'a>) -> bool {
+        constrain_each_other(pod, &self.incoming) || shares_claim(pod, &self.incoming)
     }
 }
 
 /// Returns a rival that could keep `pod`, which requests `load`, off all of its feasible `nodes`.
-pub(super) fn in_the_way<'c, 'a>(
+pub(super) fn blocking_rival<'c, 'a>(
     pending_rivals: &'c [PendingRival<'a>],
     placement: &Placement<'a>,
     pod: &Incoming<'a>,
     load: &Load<'a>,
     nodes: &NodeSet,
 ) -> Option<&'c PendingRival<'a>> {
-    let mut rivals = pending_rivals.iter().filter(|pending_rival| pending_rival.is_minded_by(pod));
-    if let Some(rival) = rivals.find(|pending_rival| !pending_rival.nodes(placement).is_empty()) {
+    let mut rivals = pending_rivals.iter().filter(|pending_rival| pending_rival.constrains(pod));
+    if let Some(rival) =
+        rivals.find(|pending_rival| !pending_rival.feasible_nodes(placement).is_empty())
+    {
         return Some(rival);
     }
     let leaves_room = |others: &[&PendingRival<'a>]| {
-        placement.keeps_room_for(load, std::slice::from_ref(nodes), 0, &load_of(others))
+        placement.keeps_room_for(load, std::slice::from_ref(nodes), 0, &total_load(others))
     };
     let mut others: Vec<_> = pending_rivals.iter().collect();
     // If there is capacity for all rivals, there is no need to filter nodes for each.
     if others.is_empty() || leaves_room(&others) {
         return None;
     }
-    others.retain(|pending_rival| !nodes.split(&pending_rival.nodes(placement)).1.is_empty());
+    others.retain(|pending_rival| {
+        !nodes.split(&pending_rival.feasible_nodes(placement)).1.is_empty()
+    });
     others.first().copied().filter(|_| !leaves_room(&others))
 }
 
-fn load_of<'a>(rivals: &[&PendingRival<'a>]) -> Load<'a> {
+fn total_load<'a>(rivals: &[&PendingRival<'a>]) -> Load<'a> {
     let mut all = Load::default();
     rivals.iter().for_each(|rival| all.add(&rival.load, 1));
     all

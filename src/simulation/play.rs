@@ -30,11 +30,11 @@ use crate::kubernetes::scheduling::Incoming;
 use super::chooser::Chooser;
 use super::ids::{BudgetId, CandidateId};
 use super::model::{Model, count};
-use super::plays::{Plays, Strategy, spread_by};
+use super::plays::{Plays, Strategy, counted_by_spread};
 use super::state::{PodFate, State};
 
 /// The delay before kubectl retries an eviction after a 429 response.
-const RETRY: Duration = Duration::from_secs(5);
+const EVICTION_RETRY_DELAY: Duration = Duration::from_secs(5);
 
 /// One simulation run of a drain.
 pub(super) struct Play<'p, 'a, 'b> {
@@ -73,7 +73,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         while state.turn < self.model.nodes.len() {
             let outcome = match self.model.refused(state.turn) {
                 true => DrainOutcome::Refused,
-                false => self.node(&mut state),
+                false => self.drain_node(&mut state),
             };
             self.end_turn(&mut state, outcome);
         }
@@ -81,42 +81,47 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
     }
 
     /// Simulates kubectl's eviction rounds on the current node.
-    fn node(&mut self, state: &mut State<'a>) -> DrainOutcome {
+    fn drain_node(&mut self, state: &mut State<'a>) -> DrainOutcome {
         loop {
             let removals = match self.model.flags.disable_eviction {
                 true => self.deletions(state),
                 false => self.evictions(state),
             };
             if removals.is_empty() {
-                if self.others_land_first(state) {
+                if self.schedule_pending_before_retry(state) {
                     continue;
                 }
-                let moved = self.moved_by_operators(state);
+                let moved = self.operator_removals(state);
                 if !moved.is_empty() {
                     state.unblocked_by_operator.extend(&moved.accepted);
-                    self.round(state, moved);
+                    self.run_round(state, moved);
                     continue;
                 }
                 return match self.outcome(state) {
-                    DrainOutcome::Finishes if self.may_be_late(state) && self.chooser.either() => {
+                    DrainOutcome::Finishes
+                        if self.may_time_out(state) && self.chooser.pick_bool() =>
+                    {
                         DrainOutcome::Fails
                     }
                     outcome => outcome,
                 };
             }
             // kubectl retries the remaining pods after a delay, which may exceed `--timeout`.
-            let late =
-                self.model.flags.timeout.is_some_and(|timeout| RETRY * state.round >= timeout);
-            if late && self.chooser.either() {
+            let late = self
+                .model
+                .flags
+                .timeout
+                .is_some_and(|timeout| EVICTION_RETRY_DELAY * state.round >= timeout);
+            if late && self.chooser.pick_bool() {
                 return DrainOutcome::Fails;
             }
-            self.round(state, removals);
+            self.run_round(state, removals);
         }
     }
 
     /// Schedules the pods that were already Pending, as may happen before kubectl's first retry.
     /// Returns whether any was placed, and leaves `state` unchanged otherwise.
-    fn others_land_first(&mut self, state: &mut State<'a>) -> bool {
+    fn schedule_pending_before_retry(&mut self, state: &mut State<'a>) -> bool {
         if state.round > 0 || self.model.waiting.is_empty() {
             return false;
         }
@@ -132,13 +137,15 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
 
     /// Returns whether `--timeout` may expire before the last round's pods are gone, given that
     /// they may use their full grace period.
-    fn may_be_late(&self, state: &State<'a>) -> bool {
-        let graces =
-            self.turn(state).map(|index| self.model.flags.grace(self.model.candidates[index].pod));
+    fn may_time_out(&self, state: &State<'a>) -> bool {
+        let graces = self
+            .pods_to_remove(state)
+            .map(|index| self.model.flags.grace(self.model.candidates[index].pod));
         let (Some(timeout), Some(longest)) = (self.model.flags.timeout, graces.max()) else {
             return false;
         };
-        longest + RETRY * state.round.saturating_sub(1) >= timeout && !longest.is_zero()
+        longest + EVICTION_RETRY_DELAY * state.round.saturating_sub(1) >= timeout
+            && !longest.is_zero()
     }
 
     fn end_turn(&self, state: &mut State<'a>, outcome: DrainOutcome) {
@@ -154,14 +161,16 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
 
     /// Returns the outcome for the current node once no more removals are accepted.
     fn outcome(&self, state: &State<'a>) -> DrainOutcome {
-        let failed = self.turn(state).any(|index| matches!(state.fates[index], PodFate::Failed(_)));
+        let failed = self
+            .pods_to_remove(state)
+            .any(|index| matches!(state.fates[index], PodFate::Failed(_)));
         let mut candidates = self.model.candidates.iter();
         if candidates.any(|other| other.turn == state.turn && self.model.awaited(other)) {
             return DrainOutcome::Hangs;
         }
         // With plain deletes, kubectl returns on the first error without waiting.
         let waits = !(failed && self.model.flags.disable_eviction)
-            && self.turn(state).any(|index| self.waits(state, index));
+            && self.pods_to_remove(state).any(|index| self.kubectl_waits_for(state, index));
         match (waits, failed) {
             (true, _) => DrainOutcome::Hangs,
             (false, true) => DrainOutcome::Fails,
@@ -172,13 +181,13 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
     /// Returns whether kubectl waits for the pod until the timeout, or forever if there is none. It
     /// skips a stuck pod once `--skip-wait-for-delete-timeout` has passed since the pod should have
     /// ended (`k8s.io/kubectl/pkg/drain/drain.go`, waitForDelete).
-    fn waits(&self, state: &State<'a>, index: CandidateId) -> bool {
+    fn kubectl_waits_for(&self, state: &State<'a>, index: CandidateId) -> bool {
         let flags = &self.model.flags;
         let skip =
             Duration::from_secs(u64::try_from(flags.skip_wait_for_delete_timeout).unwrap_or(0));
         let end = flags.grace(self.model.candidates[index].pod)
             + skip
-            + RETRY * state.round.saturating_sub(1);
+            + EVICTION_RETRY_DELAY * state.round.saturating_sub(1);
         match state.fates[index] {
             PodFate::Here => true,
             PodFate::Terminating(_) => {
@@ -189,7 +198,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
     }
 
     /// Returns the pods that kubectl removes from the current node.
-    fn turn(&self, state: &State<'a>) -> impl Iterator<Item = CandidateId> + use<'a, 'b> {
+    fn pods_to_remove(&self, state: &State<'a>) -> impl Iterator<Item = CandidateId> + use<'a, 'b> {
         let (turn, model) = (state.turn, self.model);
         model.candidates.ids().filter(move |index| {
             model.candidates[*index].turn == turn && model.removed(&model.candidates[*index])
@@ -199,10 +208,12 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
     /// Simulates plain deletes, which are sent one at a time and stop at the first error.
     fn deletions(&self, state: &State<'a>) -> Removals {
         let mut removals = Removals::default();
-        if self.turn(state).any(|index| matches!(state.fates[index], PodFate::Failed(_))) {
+        if self.pods_to_remove(state).any(|index| matches!(state.fates[index], PodFate::Failed(_)))
+        {
             return removals;
         }
-        for index in self.turn(state).filter(|index| state.fates[*index] == PodFate::Here) {
+        for index in self.pods_to_remove(state).filter(|index| state.fates[*index] == PodFate::Here)
+        {
             if !state.admits(self.model, &self.model.candidates[index].removal.eviction) {
                 removals.failed.push(index);
                 break;
@@ -214,8 +225,9 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
 
     /// Returns the pods that their operators unblock after a rejected eviction. Called only when
     /// nothing else makes progress.
-    fn moved_by_operators(&self, state: &State<'a>) -> Removals {
-        let waiting = self.turn(state).filter(|index| state.fates[*index] == PodFate::Here);
+    fn operator_removals(&self, state: &State<'a>) -> Removals {
+        let waiting =
+            self.pods_to_remove(state).filter(|index| state.fates[*index] == PodFate::Here);
         Removals {
             accepted: match self.model.flags.disable_eviction {
                 true => Vec::new(),
@@ -238,7 +250,8 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
     fn evictions(&mut self, state: &State<'a>) -> Removals {
         let mut removals = Removals::default();
         let mut costly: BTreeMap<BudgetId, Vec<CandidateId>> = BTreeMap::new();
-        for index in self.turn(state).filter(|index| state.fates[*index] == PodFate::Here) {
+        for index in self.pods_to_remove(state).filter(|index| state.fates[*index] == PodFate::Here)
+        {
             let candidate = &self.model.candidates[index];
             let moved_by = candidate.removal.moved_by.map(|(_, webhook)| webhook.retried());
             if moved_by == Some(false) && state.operators_deny
@@ -275,7 +288,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         }
         for (budget, pods) in costly {
             let allowed = usize::try_from(state.allowances[budget].allowed).unwrap_or(0);
-            removals.accepted.extend(self.share(&pods, allowed));
+            removals.accepted.extend(self.choose_evicted(&pods, allowed));
             removals.budgets.push(budget);
         }
         removals
@@ -283,7 +296,7 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
 
     /// Chooses which `allowed` of a PDB's pods are evicted first. Equivalent pods are grouped, so
     /// that swapping them does not count as a different choice.
-    fn share(&mut self, pods: &[CandidateId], allowed: usize) -> Vec<CandidateId> {
+    fn choose_evicted(&mut self, pods: &[CandidateId], allowed: usize) -> Vec<CandidateId> {
         if pods.len() <= allowed {
             return pods.to_vec();
         }
@@ -323,7 +336,12 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
 
     /// Marks replacements from earlier nodes as certainly Ready, as many as the PDB needed in order
     /// to accept these evictions.
-    fn counted_on(&self, state: &mut State<'a>, budget: BudgetId, accepted: &[CandidateId]) {
+    fn mark_certainly_ready(
+        &self,
+        state: &mut State<'a>,
+        budget: BudgetId,
+        accepted: &[CandidateId],
+    ) {
         let entry = &self.model.budgets[budget];
         let unsure = state.replacements.ids_where(|replacement| {
             !replacement.sure
@@ -341,13 +359,13 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
     }
 
     /// Applies one round of removals and lets the cluster settle.
-    fn round(&mut self, state: &mut State<'a>, mut removals: Removals) {
+    fn run_round(&mut self, state: &mut State<'a>, mut removals: Removals) {
         state.round += 1;
         // If a PDB allows another eviction on the same node, it has seen the earlier replacements
         // become Ready.
         if state.round == 1 {
             for budget in &removals.budgets {
-                self.counted_on(state, *budget, &removals.accepted);
+                self.mark_certainly_ready(state, *budget, &removals.accepted);
             }
         } else {
             for replacement in state.replacements.iter_mut() {
@@ -356,22 +374,23 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
                 });
             }
         }
-        self.reject_late(state, &mut removals);
+        self.fail_late_removals(state, &mut removals);
         for index in &removals.failed {
             state.fates[*index] = PodFate::Failed(state.round);
         }
         let accepted = &removals.accepted;
         // In an unlucky run all pods are evicted together, and the target is scheduled last.
         let unlucky = matches!(self.strategy, Strategy::Unlucky(_));
-        let open =
-            !unlucky && self.pace_matters(accepted) && !self.all_land_at_once(state, accepted);
-        let one_after_another = open && self.chooser.either();
+        let open = !unlucky
+            && self.eviction_pace_matters(accepted)
+            && !self.all_land_at_once(state, accepted);
+        let one_after_another = open && self.chooser.pick_bool();
         for index in accepted {
             state.evict(self.model, *index);
             // Controllers and the scheduler replace this pod before the next eviction.
             while one_after_another && (state.create(self.model) | self.schedule(state)) {}
         }
-        state.note_lows(self.model);
+        state.record_minimums(self.model);
         self.settle(state);
     }
 
@@ -393,13 +412,13 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
     /// topology spread constraint counts pods until they are evicted
     /// (`pkg/scheduler/framework/plugins/podtopologyspread/common.go`, countPodsMatchSelector), so
     /// an emptied domain may then become the minimum.
-    fn pace_matters(&self, accepted: &[CandidateId]) -> bool {
+    fn eviction_pace_matters(&self, accepted: &[CandidateId]) -> bool {
         accepted.iter().any(|evicted| {
             let template = self.model.controller_of(*evicted).and_then(|it| it.template);
             template.is_some_and(|template| {
                 let mut others = accepted.iter().filter(|other| *other != evicted);
                 others.any(|other| {
-                    spread_by(&Incoming::of(self.model.candidates[*other].pod), &template)
+                    counted_by_spread(&Incoming::of(self.model.candidates[*other].pod), &template)
                 })
             })
         })
@@ -415,12 +434,12 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
             if self.schedule(state) {
                 continue;
             }
-            state.note_tries(self.model);
+            state.mark_not_requeued(self.model);
             let moved = state.release(self.model) | state.report(self.model);
             if !created && !moved {
                 break;
             }
         }
-        state.refill(self.model);
+        state.recompute_budgets(self.model);
     }
 }

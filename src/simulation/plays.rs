@@ -58,26 +58,26 @@ use super::play::Play;
 use super::state::{State, TerminationGrace};
 
 /// Maximum number of paths that are enumerated exhaustively.
-const LISTED: usize = 24;
+const MAX_EXHAUSTIVE_RUNS: usize = 24;
 
 /// Maximum number of runs in a quick simulation.
-const QUICK: usize = 3;
+const MAX_QUICK_RUNS: usize = 3;
 
 /// Minimum and maximum number of sampled runs. A large drain needs fewer, because each run covers
 /// more pods.
-const DRAWN: std::ops::RangeInclusive<usize> = 12..=40;
+const SAMPLED_RUNS: std::ops::RangeInclusive<usize> = 12..=40;
 
 /// Maximum number of candidates for which a drain gets the full number of runs.
-const SMALL: usize = 100;
+const MAX_PODS_FOR_ALL_RUNS: usize = 100;
 
 /// Number of consecutive runs without a new fact after which sampling stops.
-const STEADY: usize = 8;
+const STABLE_RUNS_TO_STOP: usize = 8;
 
 /// Number of runs that place replacements on any feasible node.
-const ANYWHERE: usize = 12;
+const ANY_NODE_RUNS: usize = 12;
 
 /// Maximum number of controllers that get a worst-case run of their own.
-const AGAINST: usize = 8;
+const MAX_WORST_CASE_RUNS: usize = 8;
 
 /// The policy by which a run picks nodes for replacements.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -94,7 +94,7 @@ pub enum Strategy {
 
 /// The combined result of all runs.
 #[derive(Debug)]
-pub struct Played<'a> {
+pub struct RunResults<'a> {
     /// The final state of each run.
     pub final_states: Vec<State<'a>>,
     /// Facts that the scheduler's filters could not decide.
@@ -133,16 +133,16 @@ pub struct Plays<'a, 'b> {
 }
 
 /// Simulates the drain, exhaustively if possible and by sampling otherwise.
-pub fn play<'a>(model: &Model<'a>) -> Played<'a> {
+pub fn play<'a>(model: &Model<'a>) -> RunResults<'a> {
     let mut plays = Plays::new(model);
-    let mut final_states = plays.usual();
+    let mut final_states = plays.scored_runs();
     if !plays.order_independent && !model.effort.quick {
         let controllers = model.controllers.ids();
         plays.roomy =
             controllers.map(|controller| !lacks_room(&final_states, controller)).collect();
-        final_states.extend(plays.unusual());
+        final_states.extend(plays.adversarial_runs());
     }
-    Played { final_states, gaps: plays.gaps.into_inner(), victims: plays.victims.into_inner() }
+    RunResults { final_states, gaps: plays.gaps.into_inner(), victims: plays.victims.into_inner() }
 }
 
 /// Returns whether, in any run, a replacement of the controller stayed Pending or had to preempt.
@@ -157,9 +157,9 @@ fn lacks_room(final_states: &[State<'_>], controller: ControllerId) -> bool {
 impl<'a, 'b> Plays<'a, 'b> {
     /// Builds the shared context, and checks whether the drain is order-independent.
     pub fn new(model: &'b Model<'a>) -> Self {
-        let mut plays = Self::for_one_look(model);
+        let mut plays = Self::without_order_check(model);
         let pending_rivals = pending::pending_rivals(model);
-        plays.open = open(model, &plays.prepared, &pending_rivals);
+        plays.open = order_dependent_controllers(model, &plays.prepared, &pending_rivals);
         if !plays.open.is_empty() {
             plays.pending_rivals = pending_rivals;
         }
@@ -170,7 +170,7 @@ impl<'a, 'b> Plays<'a, 'b> {
 
     /// Builds the context without the order-independence check, which only pays off for many runs.
     /// Ignores Pending pods outside the model.
-    pub fn for_one_look(model: &'b Model<'a>) -> Self {
+    pub fn without_order_check(model: &'b Model<'a>) -> Self {
         Self {
             drained: model.nodes.iter().copied().collect(),
             later: model.later.iter().copied().collect(),
@@ -189,8 +189,8 @@ impl<'a, 'b> Plays<'a, 'b> {
     }
 
     /// Runs controllers and the scheduler on `state` to a fixpoint, without evicting anything.
-    pub fn settled(&self, mut state: State<'a>, play: usize) -> State<'a> {
-        Play::new(self, Strategy::Scored(0), &mut Chooser::drawn(seed(play))).settle(&mut state);
+    pub fn run_to_fixpoint(&self, mut state: State<'a>, play: usize) -> State<'a> {
+        Play::new(self, Strategy::Scored(0), &mut Chooser::random(seed(play))).settle(&mut state);
         state
     }
 
@@ -224,7 +224,7 @@ impl<'a, 'b> Plays<'a, 'b> {
     }
 
     /// Returns a controller's feasible nodes before any replacement is placed.
-    pub(super) fn taking_at_first(
+    pub(super) fn initially_feasible(
         &self,
         controller: ControllerId,
         incoming: &Incoming<'a>,
@@ -236,7 +236,7 @@ impl<'a, 'b> Plays<'a, 'b> {
 
     /// Returns the nodes that would fit a replacement if they were not full. Returns none if the
     /// replacement also lacks capacity in score-based runs.
-    pub(super) fn but_for_room(
+    pub(super) fn feasible_ignoring_capacity(
         &self,
         state: &State<'a>,
         index: ReplacementId,
@@ -253,52 +253,59 @@ impl<'a, 'b> Plays<'a, 'b> {
     }
 
     /// Simulates the drain once, from start to end.
-    fn once(&self, strategy: Strategy, chooser: &mut Chooser) -> State<'a> {
-        let start = start(self.model, chooser);
+    fn run_once(&self, strategy: Strategy, chooser: &mut Chooser) -> State<'a> {
+        let start = initial_state(self.model, chooser);
         Play::new(self, strategy, chooser).drain(start)
     }
 
     /// Returns the score-based runs: all of them if there are few, and a sample otherwise.
-    fn usual(&self) -> Vec<State<'a>> {
+    fn scored_runs(&self) -> Vec<State<'a>> {
         if self.model.effort.quick {
-            return self.listed(Strategy::Scored(0), QUICK).unwrap_or_else(|| {
-                let drawn = |play| self.once(Strategy::Scored(0), &mut Chooser::drawn(seed(play)));
-                (0..QUICK).map(drawn).collect()
-            });
+            return self.exhaustive_runs(Strategy::Scored(0), MAX_QUICK_RUNS).unwrap_or_else(
+                || {
+                    let drawn =
+                        |play| self.run_once(Strategy::Scored(0), &mut Chooser::random(seed(play)));
+                    (0..MAX_QUICK_RUNS).map(drawn).collect()
+                },
+            );
         }
-        self.listed(Strategy::Scored(0), LISTED).unwrap_or_else(|| self.drawn())
+        self.exhaustive_runs(Strategy::Scored(0), MAX_EXHAUSTIVE_RUNS)
+            .unwrap_or_else(|| self.random_runs())
     }
 
     /// Runs every path through the tree of choices. Returns `None` if there are more than `most`.
-    fn listed(&self, strategy: Strategy, most: usize) -> Option<Vec<State<'a>>> {
-        let mut chooser = Chooser::listed();
-        let mut final_states = vec![self.once(strategy, &mut chooser)];
-        if chooser.ways() > most {
+    fn exhaustive_runs(&self, strategy: Strategy, most: usize) -> Option<Vec<State<'a>>> {
+        let mut chooser = Chooser::exhaustive();
+        let mut final_states = vec![self.run_once(strategy, &mut chooser)];
+        if chooser.path_estimate() > most {
             return None;
         }
         while chooser.advance() {
             if final_states.len() == most {
                 return None;
             }
-            final_states.push(self.once(strategy, &mut chooser));
+            final_states.push(self.run_once(strategy, &mut chooser));
         }
         Some(final_states)
     }
 
     /// Samples runs until they add no new facts, then adds unlucky runs for the order-dependent
     /// controllers.
-    fn drawn(&self) -> Vec<State<'a>> {
+    fn random_runs(&self) -> Vec<State<'a>> {
         let mut told = HashSet::default();
         let mut news = 0;
         let mut final_states = Vec::new();
-        let (least, most) = (self.fewer(*DRAWN.start()), self.fewer(*DRAWN.end()));
+        let (least, most) = (
+            self.scale_run_count(*SAMPLED_RUNS.start()),
+            self.scale_run_count(*SAMPLED_RUNS.end()),
+        );
         while final_states.len() < most
-            && (final_states.len() < least || final_states.len() - news < STEADY)
+            && (final_states.len() < least || final_states.len() - news < STABLE_RUNS_TO_STOP)
         {
             // Scores that are not modelled, such as image locality, can make up a few points.
             let leeway = [0, 0, 4, 20][final_states.len() % 4];
-            let end =
-                self.once(Strategy::Scored(leeway), &mut Chooser::drawn(seed(final_states.len())));
+            let end = self
+                .run_once(Strategy::Scored(leeway), &mut Chooser::random(seed(final_states.len())));
             let before = told.len();
             told.extend(facts(self.model, &end));
             final_states.push(end);
@@ -306,38 +313,43 @@ impl<'a, 'b> Plays<'a, 'b> {
                 news = final_states.len();
             }
         }
-        let unlucky = self.open.iter().take(self.fewer(AGAINST));
+        let unlucky = self.open.iter().take(self.scale_run_count(MAX_WORST_CASE_RUNS));
         final_states.extend(unlucky.map(|controller| {
-            self.once(
+            self.run_once(
                 Strategy::Unlucky(*controller),
-                &mut Chooser::drawn(seed(500 + usize::from(*controller))),
+                &mut Chooser::random(seed(500 + usize::from(*controller))),
             )
         }));
         final_states
     }
 
     /// Returns runs that ignore the scheduler's scores to find rare outcomes.
-    fn unusual(&self) -> Vec<State<'a>> {
-        let anywhere = std::iter::repeat_n(Strategy::Anywhere, self.fewer(ANYWHERE));
-        let against = self.at_stake().into_iter().take(self.fewer(AGAINST)).map(Strategy::Against);
+    fn adversarial_runs(&self) -> Vec<State<'a>> {
+        let anywhere = std::iter::repeat_n(Strategy::Anywhere, self.scale_run_count(ANY_NODE_RUNS));
+        let against = self
+            .worst_case_targets()
+            .into_iter()
+            .take(self.scale_run_count(MAX_WORST_CASE_RUNS))
+            .map(Strategy::Against);
         anywhere
             .chain(against)
             .enumerate()
             .map(|(index, strategy)| State {
                 unusual: true,
-                ..self.once(strategy, &mut Chooser::drawn(seed(1000 + index)))
+                ..self.run_once(strategy, &mut Chooser::random(seed(1000 + index)))
             })
             .collect()
     }
 
     /// Scales a number of runs down for a large drain, to no fewer than two.
-    fn fewer(&self, plays: usize) -> usize {
-        (plays * SMALL / self.model.candidates.len().max(SMALL)).max(2)
+    fn scale_run_count(&self, plays: usize) -> usize {
+        (plays * MAX_PODS_FOR_ALL_RUNS / self.model.candidates.len().max(MAX_PODS_FOR_ALL_RUNS))
+            .max(2)
     }
 
     /// Returns the controllers that may get a worst-case run. Webhook backends come first, then
     /// those with host ports or node obstacles, then those with a PDB.
-    fn at_stake(&self) -> Vec<ControllerId> {
+    fn worst_case_targets(&self) -> Vec<ControllerId> {
         let model = self.model;
         let mut controllers: Vec<ControllerId> =
             model.controllers.ids_where(|controller| controller.template.is_some());
@@ -365,22 +377,22 @@ pub(super) fn seed(play: usize) -> u64 {
 }
 
 /// Builds the initial state of a run, and chooses the unknowns that stay fixed during it.
-fn start<'a>(model: &Model<'a>, chooser: &mut Chooser) -> State<'a> {
+fn initial_state<'a>(model: &Model<'a>, chooser: &mut Chooser) -> State<'a> {
     let mut blockers = model.candidates.iter().flat_map(|candidate| &candidate.deletion_blockers);
     let unfamiliar = blockers.any(DeletionBlocker::is_uncertain);
     let disrupted = model.budgets.iter().any(|budget| {
         !budget.budget.status.disrupted_pods.is_empty() || !budget.starting.is_empty()
     });
-    let others_act = !(unfamiliar || disrupted) || !chooser.either();
-    let termination_grace = termination_grace(model, chooser);
+    let others_act = !(unfamiliar || disrupted) || !chooser.pick_bool();
+    let termination_grace = choose_termination_grace(model, chooser);
     let mut state = State::new(model, others_act, termination_grace);
     state.operators_deny =
-        model.candidates.iter().any(|pod| pod.removal.may_be_denied()) && chooser.either();
+        model.candidates.iter().any(|pod| pod.removal.may_be_denied()) && chooser.pick_bool();
     state.judges_refuse =
         model.candidates.iter().any(|candidate| candidate.removal.judged_by.is_some())
-            && chooser.either();
+            && chooser.pick_bool();
     state.new_templates_fail =
-        model.controllers.iter().any(|controller| controller.untried) && chooser.either();
+        model.controllers.iter().any(|controller| controller.untried) && chooser.pick_bool();
     // Creation order matters if a quota cannot fit all replacements.
     let mut left: Vec<ControllerId> = model
         .controllers
@@ -396,8 +408,8 @@ fn start<'a>(model: &Model<'a>, chooser: &mut Chooser) -> State<'a> {
 }
 
 /// Chooses how long the last backends of webhooks keep serving while they terminate.
-fn termination_grace(model: &Model<'_>, chooser: &mut Chooser) -> TerminationGrace {
-    if !model.last_backends_make_way() {
+fn choose_termination_grace(model: &Model<'_>, chooser: &mut Chooser) -> TerminationGrace {
+    if !model.depends_on_termination_grace() {
         return TerminationGrace::No;
     }
     let asked_twice = model.controllers.iter().any(|it| it.start.calls_webhooks_twice());
@@ -418,16 +430,15 @@ fn prepared<'p, 'a>(
 
 /// Returns the controllers whose result may depend on where the other replacements and the Pending
 /// rivals are placed.
-fn open<'a>(
+fn order_dependent_controllers<'a>(
     model: &Model<'a>,
     read: &List<ControllerId, OnceCell<Prepared<'a>>>,
     pending_rivals: &[PendingRival<'a>],
 ) -> Vec<ControllerId> {
     let demand = Demand::new(model, pending_rivals);
-    let open = demand
-        .made
-        .iter()
-        .filter(|(controller, template)| !demand.is_decided(model, read, *controller, template));
+    let open = demand.made.iter().filter(|(controller, template)| {
+        !demand.is_order_independent(model, read, *controller, template)
+    });
     open.map(|(controller, _)| *controller).collect()
 }
 
@@ -463,7 +474,7 @@ impl<'r, 'a> Demand<'r, 'a> {
 
     /// Returns whether a controller's replacements have the same result wherever other pods go. The
     /// check is conservative: `false` only means that this could not be proved.
-    fn is_decided(
+    fn is_order_independent(
         &self,
         model: &Model<'a>,
         read: &List<ControllerId, OnceCell<Prepared<'a>>>,
@@ -477,18 +488,16 @@ impl<'r, 'a> Demand<'r, 'a> {
         {
             return false;
         }
-        if self
-            .made
-            .iter()
-            .any(|(other, there)| *other != controller && mind_each_other(template, there))
-        {
+        if self.made.iter().any(|(other, there)| {
+            *other != controller && linked_by_spread_or_affinity(template, there)
+        }) {
             return false;
         }
-        if self.pending_rivals.iter().any(|pending_rival| pending_rival.is_minded_by(template)) {
+        if self.pending_rivals.iter().any(|pending_rival| pending_rival.constrains(template)) {
             return false;
         }
         let decisions = scheduling::decide_all_of(
-            &without(model, entry),
+            &placement_after_eviction(model, entry),
             prepared(model, read, controller, template),
         );
         let nodes = State::taking(model, &decisions);
@@ -503,12 +512,12 @@ impl<'r, 'a> Demand<'r, 'a> {
         if !elsewhere.is_empty() && !drained.is_empty() {
             return false;
         }
-        fares_the_same(model, entry, template, &nodes, &self.load)
+        capacity_is_order_independent(model, entry, template, &nodes, &self.load)
     }
 }
 
 /// Returns the placement after the controller's candidates have terminated.
-fn without<'a>(model: &Model<'a>, controller: &Controller<'a>) -> Placement<'a> {
+fn placement_after_eviction<'a>(model: &Model<'a>, controller: &Controller<'a>) -> Placement<'a> {
     let mut placement = model.placement.clone();
     for candidate in controller.members.iter().map(|member| &model.candidates[*member]) {
         let meta = &candidate.pod.metadata;
@@ -522,7 +531,7 @@ fn without<'a>(model: &Model<'a>, controller: &Controller<'a>) -> Placement<'a> 
 
 /// Returns whether capacity and self-repulsion give a controller's replacements the same result
 /// under every placement of the total load `all`. `nodes` are feasible for the first replacement.
-fn fares_the_same(
+fn capacity_is_order_independent(
     model: &Model<'_>,
     controller: &Controller<'_>,
     template: &Incoming<'_>,
@@ -541,7 +550,7 @@ fn fares_the_same(
             && !(controller.preempts && controller.priority > model.before.lowest_priority());
         return for_good || placement.keeps_room_for(&controller.load, one, 0, all);
     }
-    let Some(key) = keeps_apart_by(template) else { return false };
+    let Some(key) = single_topology_key(template) else { return false };
     if placement.have_room_for(nodes, all) {
         return true;
     }
@@ -557,18 +566,21 @@ fn fares_the_same(
 }
 
 /// Returns whether either pod constrains the other through topology spread, affinity or host ports.
-pub(super) fn related(one: &Incoming<'_>, other: &Incoming<'_>) -> bool {
-    mind_each_other(one, other) || ports_collide(one, other)
+pub(super) fn constrain_each_other(one: &Incoming<'_>, other: &Incoming<'_>) -> bool {
+    linked_by_spread_or_affinity(one, other) || ports_collide(one, other)
 }
 
 /// Returns whether either pod constrains the other through topology spread or affinity.
-fn mind_each_other(one: &Incoming<'_>, other: &Incoming<'_>) -> bool {
-    spread_by(one, other) || spread_by(other, one) || tied(one, other) || tied(other, one)
+fn linked_by_spread_or_affinity(one: &Incoming<'_>, other: &Incoming<'_>) -> bool {
+    counted_by_spread(one, other)
+        || counted_by_spread(other, one)
+        || selected_by_affinity(one, other)
+        || selected_by_affinity(other, one)
 }
 
 /// Returns the topology key by which identical pods repel each other, if there is exactly one. The
 /// number of pods that can be placed then depends on neither order nor node choice.
-fn keeps_apart_by<'a>(pod: &Incoming<'a>) -> Option<&'a str> {
+fn single_topology_key<'a>(pod: &Incoming<'a>) -> Option<&'a str> {
     let affinity = &pod.spec.affinity;
     if !affinity.pod_affinity.required_during_scheduling_ignored_during_execution.is_empty() {
         return None;
@@ -584,7 +596,7 @@ fn keeps_apart_by<'a>(pod: &Incoming<'a>) -> Option<&'a str> {
 }
 
 /// Returns whether a hard spread constraint of `other` counts `one`.
-pub(super) fn spread_by(one: &Incoming<'_>, other: &Incoming<'_>) -> bool {
+pub(super) fn counted_by_spread(one: &Incoming<'_>, other: &Incoming<'_>) -> bool {
     let counts = |selector: &crate::cluster::objects::LabelSelector| {
         selectors::matches(selector, one.labels)
     };
@@ -596,7 +608,7 @@ pub(super) fn spread_by(one: &Incoming<'_>, other: &Incoming<'_>) -> bool {
 }
 
 /// Returns whether a required affinity or anti-affinity term of `other` may select `one`.
-fn tied(one: &Incoming<'_>, other: &Incoming<'_>) -> bool {
+fn selected_by_affinity(one: &Incoming<'_>, other: &Incoming<'_>) -> bool {
     let affinity = &other.spec.affinity;
     let near = &affinity.pod_affinity.required_during_scheduling_ignored_during_execution;
     let apart = &affinity.pod_anti_affinity.required_during_scheduling_ignored_during_execution;

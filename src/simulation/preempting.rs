@@ -14,11 +14,11 @@ use super::play::Play;
 use super::state::{State, Victim};
 
 /// Maximum number of nodes on which preemption is evaluated individually.
-const MAX_TRIALS: usize = 64;
+const MAX_PREEMPTION_NODES: usize = 64;
 
 /// A preemption whose victims are all in the model, so that it can be simulated.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct Playable {
+struct SimulatedPreemption {
     node: NodeId,
     victims: Vec<Victim>,
 }
@@ -60,57 +60,60 @@ impl<'a> Play<'_, 'a, '_> {
         if preemption_candidates.is_empty() {
             return false;
         }
-        if preemption_candidates.len() > MAX_TRIALS {
-            return self.undecided(
+        if preemption_candidates.len() > MAX_PREEMPTION_NODES {
+            return self.assume_preemption_result(
                 state,
                 index,
                 &preemption_candidates,
                 "on many nodes pods of a lower priority may have to give way to it",
             );
         }
-        let ways = self.ways(state, incoming, priority, &preemption_candidates);
-        let (mut ways, unplayed) = match self.playable(state, ways) {
+        let ways = self.preemption_options(state, incoming, priority, &preemption_candidates);
+        let (mut ways, unplayed) = match self.simulatable_options(state, ways) {
             Ok(playable) => playable,
-            Err(why) => return self.undecided(state, index, &preemption_candidates, why),
+            Err(why) => {
+                return self.assume_preemption_result(state, index, &preemption_candidates, why);
+            }
         };
-        if unplayed && (ways.is_empty() || self.chooser.either()) {
+        if unplayed && (ways.is_empty() || self.chooser.pick_bool()) {
             let why = "pods of a lower priority have to give way to it, and too many may";
-            return self.undecided(state, index, &preemption_candidates, why);
+            return self.assume_preemption_result(state, index, &preemption_candidates, why);
         }
         if ways.is_empty() {
             return false;
         }
-        let Playable { node, victims } = ways.swap_remove(self.chooser.pick(ways.len()));
+        let SimulatedPreemption { node, victims } = ways.swap_remove(self.chooser.pick(ways.len()));
         state.preempt(self.model, index, node, &victims);
         true
     }
 
     /// Returns the preemptions that can be simulated, and whether there are others that cannot.
     /// Fails with a reason if one needs a victim on a drained node.
-    fn playable(
+    fn simulatable_options(
         &self,
         state: &State<'a>,
         ways: Vec<Way<'a>>,
-    ) -> Result<(Vec<Playable>, bool), &'static str> {
+    ) -> Result<(Vec<SimulatedPreemption>, bool), &'static str> {
         let mut playable = Vec::new();
         let mut unplayed = false;
         for way in ways {
             let mut victims: Vec<Victim> =
-                way.victims.iter().filter_map(|victim| self.victim(state, victim)).collect();
+                way.victims.iter().filter_map(|victim| self.find_victim(state, victim)).collect();
             if victims.len() == way.victims.len() {
                 victims.sort_unstable();
-                playable.push(Playable { node: way.node, victims });
+                playable.push(SimulatedPreemption { node: way.node, victims });
             } else if self.model.nodes.contains(&way.node) {
                 return Err(
                     "pods of a lower priority on a drained node may have to give way to it",
                 );
             } else {
-                self.note_victims(state, &way);
+                self.record_missing_victims(state, &way);
                 unplayed = true;
             }
         }
-        playable
-            .retain(|way: &Playable| !way.victims.iter().any(|victim| self.is_kept(state, victim)));
+        playable.retain(|way: &SimulatedPreemption| {
+            !way.victims.iter().any(|victim| self.removal_is_rejected(state, victim))
+        });
         playable.sort_unstable();
         playable.dedup();
         Ok((playable, unplayed))
@@ -118,7 +121,7 @@ impl<'a> Play<'_, 'a, '_> {
 
     /// Records a gap for a preemption that is not simulated. The pod gets a node under the
     /// best-case assumption, and none under the worst-case one.
-    fn undecided(
+    fn assume_preemption_result(
         &self,
         state: &mut State<'a>,
         index: ReplacementId,
@@ -141,14 +144,14 @@ impl<'a> Play<'_, 'a, '_> {
     }
 
     /// Records the victims that must be added to the model to simulate this preemption.
-    fn note_victims(&self, state: &State<'a>, way: &Way<'a>) {
-        let unknown = way.victims.iter().filter(|victim| self.victim(state, victim).is_none());
+    fn record_missing_victims(&self, state: &State<'a>, way: &Way<'a>) {
+        let unknown = way.victims.iter().filter(|victim| self.find_victim(state, victim).is_none());
         let names = unknown.map(|victim| (victim.namespace.to_owned(), victim.name.to_owned()));
         self.plays.victims.borrow_mut().extend(names);
     }
 
     /// Returns whether the API server rejects the removal of a victim.
-    fn is_kept(&self, state: &State<'a>, victim: &Victim) -> bool {
+    fn removal_is_rejected(&self, state: &State<'a>, victim: &Victim) -> bool {
         match victim {
             Victim::Candidate(victim) => {
                 !state.admits(self.model, &self.model.candidates[*victim].removal.eviction)
@@ -158,7 +161,7 @@ impl<'a> Play<'_, 'a, '_> {
     }
 
     /// Returns the best preemption options, of which the scheduler picks one.
-    fn ways(
+    fn preemption_options(
         &self,
         state: &State<'a>,
         incoming: &Incoming<'a>,
@@ -194,13 +197,13 @@ impl<'a> Play<'_, 'a, '_> {
             .collect();
         // PDBs affect which victims are chosen, but not whether preemption succeeds.
         if !ways.is_empty() {
-            self.note_unread_budgets(state, priority, preemption_candidates);
+            self.record_budget_gaps(state, priority, preemption_candidates);
         }
         ways
     }
 
     /// Records gaps for the unread PDBs of possible victims.
-    fn note_unread_budgets(
+    fn record_budget_gaps(
         &self,
         state: &State<'a>,
         priority: i64,
@@ -224,7 +227,7 @@ impl<'a> Play<'_, 'a, '_> {
     }
 
     /// Looks up a victim among the candidates and the placed replacements.
-    fn victim(&self, state: &State<'a>, victim: &Occupant<'a>) -> Option<Victim> {
+    fn find_victim(&self, state: &State<'a>, victim: &Occupant<'a>) -> Option<Victim> {
         let name = (victim.namespace, victim.name);
         let is = |candidate: &Candidate<'a>| candidate.victim && candidate.pod.key() == name;
         if let Some(found) = self.model.candidates.find(is) {

@@ -84,9 +84,9 @@ pub fn successors(trace: &Trace<'_>, most: usize) -> Vec<Changes> {
         }
         let plays = plays.get_or_init(|| Plays::new(&trace.model));
         let state = settled_after_uncordon(plays, end, index);
-        let places = places(trace, &state);
+        let places = successor_key(trace, &state);
         if !seen.contains(&places) {
-            found.push(changes(trace, &state));
+            found.push(changes_in(trace, &state));
             seen.push(places);
         }
     }
@@ -95,12 +95,15 @@ pub fn successors(trace: &Trace<'_>, most: usize) -> Vec<Changes> {
 
 /// Returns the changes from a trace that only let the cluster settle.
 pub fn at_rest(trace: &Trace<'_>) -> Changes {
-    changes(trace, &trace.final_states[0])
+    changes_in(trace, &trace.final_states[0])
 }
 
 /// Returns the key that distinguishes successors: the node of each replacement, and the candidates
 /// whose removal was requested.
-fn places(trace: &Trace<'_>, state: &State<'_>) -> (Vec<(String, Option<NodeId>)>, Vec<bool>) {
+fn successor_key(
+    trace: &Trace<'_>,
+    state: &State<'_>,
+) -> (Vec<(String, Option<NodeId>)>, Vec<bool>) {
     let mut places: Vec<(String, Option<NodeId>)> = state
         .replacements
         .iter()
@@ -116,12 +119,12 @@ fn places(trace: &Trace<'_>, state: &State<'_>) -> (Vec<(String, Option<NodeId>)
     (places, state.fates.iter().map(|fate| fate.round().is_some()).collect())
 }
 
-fn changes(trace: &Trace<'_>, state: &State<'_>) -> Changes {
+fn changes_in(trace: &Trace<'_>, state: &State<'_>) -> Changes {
     let drained = trace.model.nodes.iter().map(|node| state.placement.node(*node).node());
     let ended = trace.model.candidates.iter().zip(&state.fates);
     let ended = ended.filter(|(_, fate)| matches!(fate, PodFate::Gone(_)));
     let mut changes = Changes {
-        jobs: with_failures(trace, ended.clone().map(|(candidate, _)| candidate)),
+        jobs: jobs_with_failures(trace, ended.clone().map(|(candidate, _)| candidate)),
         nodes: drained.filter(|node| node.spec.unschedulable).map(uncordoned).collect(),
         gone: ended.map(|(candidate, _)| candidate.index).collect(),
         pods: Vec::new(),
@@ -157,7 +160,7 @@ fn changes(trace: &Trace<'_>, state: &State<'_>) -> Changes {
                     pod.metadata.name = old.metadata.name.clone();
                 } else {
                     let counted = counts_as_failed(trace, &trace.model.candidates[candidate]);
-                    stand_for(&mut pod, old, counted);
+                    name_replacement(&mut pod, old, counted);
                 }
                 pod.metadata.owner_references = old.metadata.owner_references.clone();
                 pod.metadata.labels = old.metadata.labels.or_other(occupant.labels);
@@ -191,7 +194,7 @@ fn counts_as_failed<'a>(trace: &Trace<'_>, candidate: &Candidate<'a>) -> Option<
 
 /// Returns the Jobs of the deleted pods with updated failure counts, which leaves them fewer
 /// retries in the next drain.
-fn with_failures<'c, 'a: 'c>(
+fn jobs_with_failures<'c, 'a: 'c>(
     trace: &Trace<'_>,
     gone: impl Iterator<Item = &'c Candidate<'a>>,
 ) -> Vec<Job> {
@@ -205,14 +208,14 @@ fn with_failures<'c, 'a: 'c>(
 }
 
 /// The annotation that holds the name of the original pod on a simulated replacement.
-const REPLACES: &str = "gpustack-ha/replaces";
+const REPLACES_ANNOTATION: &str = "gpustack-ha/replaces";
 
 /// Gives a simulated replacement a placeholder name that is based on the original pod's.
-fn stand_for(pod: &mut Pod, old: &Pod, failed_in: Option<&Job>) {
+fn name_replacement(pod: &mut Pod, old: &Pod, failed_in: Option<&Job>) {
     let first = first_name(old);
     pod.metadata.name = format!("{first} (its replacement)");
     let mut annotations = StringMap::new();
-    annotations.insert(REPLACES.into(), first.into());
+    annotations.insert(REPLACES_ANNOTATION.into(), first.into());
     if failed_in.is_some_and(|job| job.spec.backoff_limit_per_index.is_some()) {
         let failures = job::index_failures(old).saturating_add(1);
         annotations.insert(job::INDEX_FAILURES.into(), failures.to_string().into());
@@ -222,7 +225,7 @@ fn stand_for(pod: &mut Pod, old: &Pod, failed_in: Option<&Job>) {
 
 /// Returns the original pod's name if this pod is a simulated replacement.
 pub fn stands_for(pod: &Pod) -> Option<&str> {
-    pod.metadata.annotations.text(REPLACES)
+    pod.metadata.annotations.text(REPLACES_ANNOTATION)
 }
 
 /// Returns the pod's name in the original snapshot. For a simulated replacement, that is the name

@@ -77,7 +77,7 @@ fn a_pod_is_overdue_after_its_deletion_timestamp() {
 }
 
 #[test]
-fn of_pods_that_were_not_all_read_those_seen_on_the_node_are_drained() {
+fn partial_pod_list_still_yields_candidates() {
     let read = without(
         &[Kind::Pod],
         &[NODE, SET, &pod("web-1", "n1", ""), &pod("web-2", "n2", "")].join("\n---\n"),
@@ -91,7 +91,7 @@ fn of_pods_that_were_not_all_read_those_seen_on_the_node_are_drained() {
 }
 
 #[test]
-fn what_was_not_read_may_be_alive() {
+fn kueue_is_assumed_both_ways_if_pods_are_unread() {
     let held = pod("web-1", "n1", ", finalizers: [kueue.x-k8s.io/managed]");
     let read = without(&[Kind::Pod], &[NODE, SET, &held].join("\n---\n"));
     let ways = Assume::ways(&BTreeSet::from([Class::Calls]));
@@ -110,14 +110,14 @@ fn what_was_not_read_may_be_alive() {
 }
 
 #[test]
-fn kueue_may_still_let_a_pod_go_while_both_end() {
+fn terminating_kueue_may_still_remove_its_finalizer() {
     let labels = ", labels: {app.kubernetes.io/name: kueue, control-plane: controller-manager}";
     let kueue = pod("kueue-1", "n1", labels)
         .replace("phase: Running", "phase: Running, conditions: [{type: Ready, status: 'True'}]");
     let held = pod("web-1", "n1", ", finalizers: [kueue.x-k8s.io/managed]");
     let read = snapshot(&[NODE, SET, &kueue, &held].join("\n---\n"));
     model(&read, Assume::default(), |model| {
-        assert!(model.last_backends_make_way());
+        assert!(model.depends_on_termination_grace());
         let index = |name: &str| named(model, name);
         let (kueue, web) = (index("kueue-1"), index("web-1"));
         for (end, termination_grace, goes) in [
@@ -137,7 +137,7 @@ fn kueue_may_still_let_a_pod_go_while_both_end() {
 }
 
 #[test]
-fn budgets_of_others_matter_only_where_preemption_helps() {
+fn unread_victim_pdbs_matter_only_if_preemption_succeeds() {
     let node = |name: &str| {
         format!(
             "{{apiVersion: v1, kind: Node, metadata: {{name: {name}}}, status: {{conditions: \
@@ -188,7 +188,7 @@ fn ready(name: &str, node: &str, metadata: &str) -> String {
 }
 
 /// Returns a pod without a controller, with the given priority and CPU request.
-fn bare(name: &str, node: &str, priority: i64, cpu: &str) -> String {
+fn bare_pod(name: &str, node: &str, priority: i64, cpu: &str) -> String {
     format!(
         "{{apiVersion: v1, kind: Pod, metadata: {{name: {name}, namespace: app}}, spec: \
             {{nodeName: {node}, priority: {priority}, containers: [{{name: c, resources: \
@@ -204,7 +204,11 @@ fn node(name: &str, cpu: usize) -> String {
 }
 
 /// Returns a replacement that runs on `node`. It is Ready if its controller's pods become Ready.
-fn landed(controller: ControllerId, replaces: Option<CandidateId>, node: usize) -> Replacement {
+fn running_replacement(
+    controller: ControllerId,
+    replaces: Option<CandidateId>,
+    node: usize,
+) -> Replacement {
     let node = NodeId::from(node);
     Replacement {
         controller,
@@ -227,7 +231,7 @@ fn budget(name: &str, spec: &str, status: &str) -> String {
 }
 
 #[test]
-fn rounds_are_those_of_the_removal() {
+fn pod_fate_reports_its_removal_round() {
     assert_eq!(PodFate::Here.round(), None);
     assert_eq!(
         [PodFate::Terminating(2).round(), PodFate::Gone(3).round(), PodFate::Failed(4).round()],
@@ -236,7 +240,7 @@ fn rounds_are_those_of_the_removal() {
 }
 
 #[test]
-fn a_budget_that_was_not_read_may_let_one_pod_of_a_workload_be_missing() {
+fn unread_pdb_may_allow_one_disruption_per_workload() {
     let elsewhere = ready("away-1", "n1", "")
         .replace("namespace: app", "namespace: away")
         .replace("name: web, ", "name: away, ");
@@ -281,20 +285,27 @@ fn a_budget_that_was_not_read_may_let_one_pod_of_a_workload_be_missing() {
         let mut state = State::new(model, true, TerminationGrace::No);
         let mut allowed = |replacement: Option<Replacement>| {
             state.replacements = replacement.into_iter().collect();
-            state.refill(model);
+            state.recompute_budgets(model);
             let before = state.allowances[own].allowed;
             state.fates[first] = PodFate::Terminating(1);
-            state.refill(model);
+            state.recompute_budgets(model);
             (before, state.allowances[own].allowed)
         };
         assert_eq!(allowed(None), (1, 0));
-        let mut pending = landed(controller, Some(first), 1);
+        let mut pending = running_replacement(controller, Some(first), 1);
         pending.progress = Progress::Pending;
         for (replacement, now) in [
-            (landed(controller, Some(first), 1), 1),
+            (running_replacement(controller, Some(first), 1), 1),
             (pending, 0),
-            (landed(controller, None, 1), 0),
-            (landed(model.candidates[other].controller.expect("its set"), Some(other), 1), 0),
+            (running_replacement(controller, None, 1), 0),
+            (
+                running_replacement(
+                    model.candidates[other].controller.expect("its set"),
+                    Some(other),
+                    1,
+                ),
+                0,
+            ),
         ] {
             assert_eq!(allowed(Some(replacement.clone())).1, now, "{replacement:?}");
         }
@@ -338,23 +349,26 @@ fn a_budget_whose_scale_was_not_read_starts_from_its_status() {
                     state.fates[*index] = PodFate::Gone(1);
                 }
                 state.replacements = replacement.into_iter().collect();
-                state.refill(model);
+                state.recompute_budgets(model);
                 state.allowances[0.into()].allowed
             };
             assert_eq!(allowed(&[], None), 2);
             assert_eq!(allowed(&[first], None), 1);
             assert_eq!(allowed(&[first, second], None), 0);
-            assert_eq!(allowed(&[first], Some(landed(controller, Some(first), 1))), 1 + back);
-            assert_eq!(allowed(&[], Some(landed(controller, Some(first), 1))), 2);
-            assert_eq!(allowed(&[first], Some(landed(controller, None, 1))), 1);
+            assert_eq!(
+                allowed(&[first], Some(running_replacement(controller, Some(first), 1))),
+                1 + back
+            );
+            assert_eq!(allowed(&[], Some(running_replacement(controller, Some(first), 1))), 2);
+            assert_eq!(allowed(&[first], Some(running_replacement(controller, None, 1))), 1);
             let foreign = model.candidates[other].controller.expect("its set");
-            assert_eq!(allowed(&[first], Some(landed(foreign, Some(other), 1))), 1);
+            assert_eq!(allowed(&[first], Some(running_replacement(foreign, Some(other), 1))), 1);
         });
     }
 }
 
 #[test]
-fn a_neglected_budget_is_looked_at_once_a_pod_of_it_alone_is_gone() {
+fn overlapping_pdb_resyncs_after_losing_an_exclusive_pod() {
     let both = ready("web-2", "n2", ", labels: {app: web, also: this}");
     for (observed, before) in [("observedGeneration: 1", 1), ("observedGeneration: 0", 0)] {
         let objects = [
@@ -377,14 +391,14 @@ fn a_neglected_budget_is_looked_at_once_a_pod_of_it_alone_is_gone() {
             let mut state = State::new(model, true, TerminationGrace::No);
             assert_eq!(state.allowances[0.into()].allowed, before);
             state.fates[0.into()] = PodFate::Gone(1);
-            state.refill(model);
+            state.recompute_budgets(model);
             assert_eq!(state.allowances[0.into()].allowed, 0);
         });
     }
 }
 
 #[test]
-fn a_budget_counts_the_pods_that_were_waiting_and_are_under_it() {
+fn pdb_counts_the_pending_pods_it_selects() {
     let waiting = pod("web-2", "", ", labels: {app: web, new: this}")
         .replace("phase: Running", "phase: Pending");
     let objects = [
@@ -406,15 +420,15 @@ fn a_budget_counts_the_pods_that_were_waiting_and_are_under_it() {
         assert_eq!(state.replacements[0.into()].waiting, Some(0.into()));
         state.replacements[0.into()] = Replacement {
             waiting: Some(0.into()),
-            ..landed(state.replacements[0.into()].controller, None, 1)
+            ..running_replacement(state.replacements[0.into()].controller, None, 1)
         };
-        state.refill(model);
+        state.recompute_budgets(model);
         assert_eq!(allowed(&state), [(1, 2), (0, 1)]);
     });
 }
 
 #[test]
-fn two_thousand_disrupted_pods_are_not_too_many() {
+fn pdb_is_overfull_above_two_thousand_disrupted_pods() {
     for (pods, overfull) in [(2000, false), (2001, true)] {
         let disrupted: Vec<String> =
             (0..pods).map(|index| format!("p{index}: '2026-01-01T00:00:00Z'")).collect();
@@ -432,7 +446,7 @@ fn two_thousand_disrupted_pods_are_not_too_many() {
 }
 
 #[test]
-fn who_is_left_and_why() {
+fn distinguishes_stuck_pods_from_timed_out_pods() {
     let mirror = ready("mirror", "n1", ", annotations: {kubernetes.io/config.mirror: x}");
     let read = snapshot(&[NODE, SET, &ready("web-1", "n1", ""), &mirror].join("\n---\n"));
     let nodes = ["n1".to_owned()];
@@ -472,7 +486,7 @@ fn who_is_left_and_why() {
 }
 
 #[test]
-fn those_that_may_give_way_are_read_before() {
+fn preemption_victims_are_collected_up_to_the_limit() {
     let controller = |cpu: usize| {
         SET.replace(
             "template: {}",
@@ -492,7 +506,7 @@ fn those_that_may_give_way_are_read_before() {
             controller(pods),
             ready("web-1", "n1", ""),
         ];
-        objects.extend((0..pods).map(|index| bare(&format!("low-{index}"), "n2", 0, "1")));
+        objects.extend((0..pods).map(|index| bare_pod(&format!("low-{index}"), "n2", 0, "1")));
         let read = snapshot(&objects.join("\n---\n"));
         let victims = named(&read);
         let nodes = ["n1".to_owned()];
@@ -517,7 +531,7 @@ fn those_that_may_give_way_are_read_before() {
         node("n2", 1),
         controller(1),
         ready("web-1", "n1", ""),
-        bare("same", "n2", 10, "1"),
+        bare_pod("same", "n2", 10, "1"),
     ];
     assert!(named(&snapshot(&equal.join("\n---\n"))).is_empty());
 }
@@ -539,7 +553,7 @@ fn a_default_class_that_may_not_be_read_could_let_a_replacement_preempt() {
             node("n2", free),
             controller.clone(),
             ready("web-1", "n1", ""),
-            bare("same", "n2", 0, "1"),
+            bare_pod("same", "n2", 0, "1"),
         ];
         let mut read = without(&[Kind::PriorityClass], &objects.join("\n---\n"));
         let (kind, scope) = (Kind::PriorityClass, Scope::Cluster);
@@ -572,7 +586,7 @@ fn preemption_is_tried_on_sixty_four_nodes() {
             vec![CLASS.to_owned(), node("n1", 9), controller.clone(), ready("web-1", "n1", "")];
         for index in 0..many {
             objects.push(node(&format!("m{index}"), 1));
-            objects.push(bare(&format!("low-{index}"), &format!("m{index}"), 0, "1"));
+            objects.push(bare_pod(&format!("low-{index}"), &format!("m{index}"), 0, "1"));
         }
         let read = snapshot(&objects.join("\n---\n"));
         let nodes = ["n1".to_owned()];
@@ -601,7 +615,13 @@ fn preemption_is_tried_on_sixty_four_nodes() {
 }
 
 /// Returns a ReplicaSet and its Ready pods on `n1`.
-fn placed(namespace: &str, name: &str, pods: usize, labels: &str, spec: &str) -> Vec<String> {
+fn replica_set_on_n1(
+    namespace: &str,
+    name: &str,
+    pods: usize,
+    labels: &str,
+    spec: &str,
+) -> Vec<String> {
     let mut objects = vec![format!(
         "{{apiVersion: apps/v1, kind: ReplicaSet, metadata: {{name: {name}, namespace: \
             {namespace}}}, spec: {{replicas: {pods}, template: {{metadata: {{labels: \
@@ -619,7 +639,7 @@ fn placed(namespace: &str, name: &str, pods: usize, labels: &str, spec: &str) ->
 }
 
 #[test]
-fn where_the_choice_makes_no_difference_one_play_is_enough() {
+fn order_independent_drain_needs_one_run() {
     let spread = |key: &str, when: &str| {
         format!(
             "{{maxSkew: 1, topologyKey: {key}, whenUnsatisfiable: {when}, labelSelector: \
@@ -635,9 +655,9 @@ fn where_the_choice_makes_no_difference_one_play_is_enough() {
     );
     let apart = "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: \
         [{topologyKey: zone, labelSelector: {matchLabels: {app: web}}}]}}";
-    let web = |pods: usize, spec: &str| placed("app", "web", pods, "app: web", spec);
+    let web = |pods: usize, spec: &str| replica_set_on_n1("app", "web", pods, "app: web", spec);
     let with = |mut objects: Vec<String>, namespace: &str, name: &str, labels: &str, spec: &str| {
-        objects.extend(placed(namespace, name, 1, labels, spec));
+        objects.extend(replica_set_on_n1(namespace, name, 1, labels, spec));
         objects
     };
     for (what, objects) in [
@@ -682,9 +702,9 @@ fn where_the_choice_makes_no_difference_one_play_is_enough() {
 }
 
 #[test]
-fn pods_that_wait_and_ask_for_the_same_are_looked_at_as_one() {
+fn equivalent_pending_pods_are_grouped() {
     let waiting = |name: &str, label: &str, cpu: &str| {
-        bare(name, "''", 0, cpu)
+        bare_pod(name, "''", 0, cpu)
             .replace("metadata: {", &format!("metadata: {{labels: {{is: {label}}}, "))
     };
     let apart = "spec: {affinity: {podAntiAffinity: \
@@ -697,7 +717,7 @@ fn pods_that_wait_and_ask_for_the_same_are_looked_at_as_one() {
             node("n3", 4),
             SET.to_owned(),
             pod("web-1", "n1", ""),
-            bare("other", "n2", 0, "1").replace("spec: {", apart),
+            bare_pod("other", "n2", 0, "1").replace("spec: {", apart),
             waiting("p1", "a", "1"),
             waiting("p2", "b", "1"),
             waiting("p3", "c", "2"),
@@ -715,10 +735,12 @@ fn pods_that_wait_and_ask_for_the_same_are_looked_at_as_one() {
 }
 
 #[test]
-fn each_of_many_pods_may_be_the_one_that_a_budget_keeps() {
+fn any_pod_under_a_pdb_may_be_evicted_first() {
     let mut objects = vec![node("n1", 99)];
-    objects
-        .extend((0..8).flat_map(|index| placed("app", &format!("web{index}"), 1, "app: web", "")));
+    objects.extend(
+        (0..8)
+            .flat_map(|index| replica_set_on_n1("app", &format!("web{index}"), 1, "app: web", "")),
+    );
     objects.push(budget("web", "minAvailable: 7, selector: {matchLabels: {app: web}}", ""));
     let read = snapshot(&objects.join("\n---\n"));
     let nodes = ["n1".to_owned()];

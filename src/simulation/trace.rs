@@ -17,9 +17,9 @@ use super::assume::Assume;
 use super::before::Before;
 use super::ids::{CandidateId, List, ReplacementId, WorkloadId};
 use super::model::{Model, PodTemplates};
-use super::plays::{self, Played, Plays};
+use super::plays::{self, Plays, RunResults};
 use super::state::{PodFate, Progress, Replacement, State, TerminationGrace};
-use super::uncordoned::{DRAWS, Uncordoned, settled_after_uncordon};
+use super::uncordoned::{UNCORDON_SAMPLES, Uncordoned, settled_after_uncordon};
 
 /// The state at the end of one run.
 #[derive(Debug)]
@@ -106,7 +106,7 @@ pub fn play<'a>(
     assume: Assume,
 ) -> Trace<'a> {
     let model = Model::new(before, pod_templates, nodes, flags, assume);
-    let Played { final_states, gaps, victims } = plays::play(&model);
+    let RunResults { final_states, gaps, victims } = plays::play(&model);
     let gaps = model.gaps.iter().cloned().chain(gaps).collect();
     let final_states = final_states.into_iter().map(|end| FinalState::new(&model, end)).collect();
     Trace { model, final_states, gaps, victims }
@@ -117,7 +117,7 @@ pub fn at_rest<'a>(before: &Before<'a>, pod_templates: &'a PodTemplates, draw: u
     let model = Model::new(before, pod_templates, &[], &DrainFlags::default(), Assume::default());
     let start = State::new(&model, true, TerminationGrace::No);
     let plays = Plays::new(&model);
-    let end = plays.settled(start, draw);
+    let end = plays.run_to_fixpoint(start, draw);
     let victims = plays.victims.take();
     drop(plays);
     let final_states = vec![FinalState::new(&model, end)];
@@ -135,7 +135,7 @@ pub fn victims(
     flags: &DrainFlags,
 ) -> BTreeSet<(String, String)> {
     let before = Before::new(snapshot);
-    if !preempts(&before, nodes, flags) {
+    if !may_preempt(&before, nodes, flags) {
         return BTreeSet::new();
     }
     let mut victims = BTreeSet::new();
@@ -150,7 +150,7 @@ pub fn victims(
 }
 
 /// Returns whether any pod to be scheduled has a higher priority than some bound pod.
-fn preempts(before: &Before<'_>, nodes: &[String], flags: &DrainFlags) -> bool {
+fn may_preempt(before: &Before<'_>, nodes: &[String], flags: &DrainFlags) -> bool {
     let pod_templates = PodTemplates::new(before.snapshot(), nodes, &BTreeSet::new());
     let model = Model::new(before, &pod_templates, nodes, flags, Assume::default());
     let waiting = model.waiting.iter().map(|waiting| preemption::priority(&waiting.pod.spec));
@@ -243,21 +243,21 @@ impl<'a> Trace<'a> {
     /// Returns the states that a run may settle in after the drained nodes are uncordoned, starting
     /// with the typical one.
     pub fn after_uncordon<'b>(&self, end: &'b FinalState<'a>) -> &'b [Uncordoned] {
-        end.after_uncordon.get_or_init(|| self.play_uncordon(end))
+        end.after_uncordon.get_or_init(|| self.simulate_uncordon(end))
     }
 
-    fn play_uncordon(&self, end: &State<'a>) -> Rc<[Uncordoned]> {
+    fn simulate_uncordon(&self, end: &State<'a>) -> Rc<[Uncordoned]> {
         // In a full cluster many scheduling orders end in the same state, so reuse their result.
         let mut same = self.final_states.iter().filter(|other| other.state == *end);
         let known = same.find_map(|other| other.after_uncordon.get().cloned());
         // If there are several runs, they already cover different scheduler choices.
-        let draws = if self.final_states.len() == 1 { DRAWS } else { 1 };
+        let draws = if self.final_states.len() == 1 { UNCORDON_SAMPLES } else { 1 };
         known.unwrap_or_else(|| Uncordoned::all(&self.model, end, draws).into())
     }
 
     /// Returns one settled state after the drained nodes are uncordoned.
     pub fn uncordoned(&self, end: &State<'a>) -> State<'a> {
-        settled_after_uncordon(&Plays::for_one_look(&self.model), end, 0)
+        settled_after_uncordon(&Plays::without_order_check(&self.model), end, 0)
     }
 
     /// Returns whether a gated replacement would find a node if its gate were removed.
@@ -291,7 +291,7 @@ mod tests {
     use crate::cluster::snapshot::Scope;
 
     /// Builds a cluster with 5,000 nodes in three zones, and 50 replicas on the first node.
-    fn large(spread: &[&str]) -> Snapshot {
+    fn large_cluster(spread: &[&str]) -> Snapshot {
         let mut snapshot = Snapshot::default();
         for kind in Kind::ALL {
             snapshot.objects.cover(*kind, Scope::Cluster, Ok(()));
@@ -349,9 +349,9 @@ mod tests {
     }
 
     #[test]
-    fn fifty_replicas_on_five_thousand_nodes_take_one_play() {
+    fn fifty_replicas_on_five_thousand_nodes_need_one_run() {
         for spread in [&["kubernetes.io/hostname"][..], &["topology.kubernetes.io/zone"], &[]] {
-            let snapshot = large(spread);
+            let snapshot = large_cluster(spread);
             let nodes = ["node-0000".to_owned()];
             let pod_templates = PodTemplates::new(&snapshot, &nodes, &BTreeSet::new());
             let trace = play(

@@ -10,7 +10,7 @@ use super::plays::Plays;
 use super::state::{Progress, Replacement, Retry, State};
 
 /// Number of random placements of the waiting pods that are sampled after an uncordon.
-pub(super) const DRAWS: usize = 3;
+pub(super) const UNCORDON_SAMPLES: usize = 3;
 
 /// The state of a replacement after the uncordon.
 #[derive(Clone, Copy, Debug)]
@@ -39,12 +39,12 @@ impl Uncordoned {
     /// Samples `draws` placements. If unrelated Pending pods fit on the uncordoned nodes, adds one
     /// more in which they are scheduled first.
     pub(super) fn all<'a>(model: &Model<'a>, end: &State<'a>, draws: usize) -> Vec<Self> {
-        let plays = Plays::for_one_look(model);
+        let plays = Plays::without_order_check(model);
         let draw = |draw| Self::of(model, &settled_after_uncordon(&plays, end, draw), &[]);
         let mut ways: Vec<Self> = (0..draws).map(draw).collect();
         let mut taken = end.clone();
         model.nodes.iter().for_each(|node| taken.placement.uncordon(*node));
-        let first = pending::take_places(model, &mut taken.placement);
+        let first = pending::schedule_rivals_first(model, &mut taken.placement);
         if first.is_empty() {
             return ways;
         }
@@ -96,5 +96,5 @@ pub(super) fn settled_after_uncordon<'a>(
     for replacement in state.replacements.iter_mut() {
         replacement.retry = Retry::AtOnce;
     }
-    plays.settled(state, draw)
+    plays.run_to_fixpoint(state, draw)
 }

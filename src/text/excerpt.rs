@@ -34,7 +34,7 @@ impl Excerpt {
         while width(&before) + width(&marked).min(room / 2) > room {
             before.remove(0);
         }
-        let shown: String = fitting(&format!("{before}{marked}{after}"), room);
+        let shown: String = fitting_prefix(&format!("{before}{marked}{after}"), room);
         let caret = "^".repeat(width(&marked).clamp(1, (room - width(&before)).max(1)));
         let gap = " ".repeat(number.len());
         let indent = " ".repeat(width(&before));
@@ -47,7 +47,7 @@ impl Excerpt {
 }
 
 /// Returns the longest prefix that fits in `columns`.
-fn fitting(text: &str, columns: usize) -> String {
+fn fitting_prefix(text: &str, columns: usize) -> String {
     let mut shown = String::new();
     for character in text.chars() {
         shown.push(character);
@@ -69,7 +69,7 @@ mod tests {
     }
 
     #[test]
-    fn marks_the_part() {
+    fn underlines_the_marked_range() {
         let shown = excerpt("  enabled: true", "enabled");
         assert_eq!(shown.lines(80, false), ["12 |   enabled: true", "   |   ^^^^^^^"]);
         assert_eq!(shown.column(), 3);
@@ -77,7 +77,7 @@ mod tests {
     }
 
     #[test]
-    fn never_wider_than_asked() {
+    fn long_lines_are_cropped_around_the_mark() {
         let long = format!("{}key: {}", " ".repeat(60), "x".repeat(90));
         for columns in 20..100 {
             for line in excerpt(&long, "key").lines(columns, false) {

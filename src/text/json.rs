@@ -13,15 +13,15 @@ use super::{is_harmless_ascii, stands};
 /// # Errors
 /// Fails if serializing or writing fails.
 pub fn write(document: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
-    serde_json::to_writer_pretty(Plain(out), document)?;
+    serde_json::to_writer_pretty(EscapingWriter(out), document)?;
     out.write_all(b"\n")
 }
 
 /// A writer that applies [`plain_json`]. It relies on `serde_json` never splitting a character
 /// across writes.
-struct Plain<'a>(&'a mut dyn Write);
+struct EscapingWriter<'a>(&'a mut dyn Write);
 
-impl Write for Plain<'_> {
+impl Write for EscapingWriter<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         if is_harmless_ascii(bytes) {
             self.0.write_all(bytes)?;
@@ -62,7 +62,7 @@ mod tests {
     use serde_json::{Value, json};
 
     #[test]
-    fn says_the_same_without_harm() {
+    fn escaping_preserves_the_json_value() {
         let document =
             json!({"name": "a\u{1b}[2J\u{9b}\u{202e}\u{e0041}\nb##[x]", "list": [1, null]});
         let mut out = Vec::new();

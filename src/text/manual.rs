@@ -57,7 +57,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reads_what_is_written() {
+    fn parses_each_block_type() {
         let text = "One\ntwo.\n\n## Head\n\n- a\n  b\n- c\n\n```\nx\n\n  y\n```\n\nEnd.\n";
         assert_eq!(
             parts(text),

@@ -32,7 +32,7 @@ pub fn is_plain(character: char) -> bool {
 ///
 /// `##[warning]` and `##vso[…]` work anywhere in a line. `::warning::` works only at the start of
 /// one, but wrapping can put any word there. The `::` of an IPv6 address does not count.
-fn begins_command(text: &str) -> bool {
+fn starts_with_ci_command(text: &str) -> bool {
     match text.as_bytes() {
         [b'#', b'#', next, ..] => *next == b'[' || next.is_ascii_alphabetic(),
         [b':', b':', rest @ ..] => {
@@ -47,7 +47,9 @@ fn begins_command(text: &str) -> bool {
 
 /// Returns whether the character at byte offset `index` can be printed without escaping.
 pub fn stands(text: &str, index: usize, character: char, ascii: bool) -> bool {
-    is_plain(character) && (!ascii || character.is_ascii()) && !begins_command(&text[index..])
+    is_plain(character)
+        && (!ascii || character.is_ascii())
+        && !starts_with_ci_command(&text[index..])
 }
 
 /// Returns whether the text is printable ASCII that needs no escaping. This is the fast path for
@@ -87,7 +89,7 @@ fn char_width(character: char) -> usize {
 }
 
 /// Returns the length in bytes of the longest prefix that fits in `columns`.
-fn fitting(text: &str, columns: usize) -> usize {
+fn fitting_prefix_len(text: &str, columns: usize) -> usize {
     let mut used = 0;
     for (index, character) in text.char_indices() {
         used += char_width(character);
@@ -106,7 +108,7 @@ pub fn cut_middle(text: &str, columns: usize, ascii: bool) -> String {
     }
     let ellipsis = if ascii { "..." } else { "…" };
     let Some(room) = columns.checked_sub(width(ellipsis)).filter(|room| *room > 0) else {
-        return text[..fitting(text, columns)].to_owned();
+        return text[..fitting_prefix_len(text, columns)].to_owned();
     };
     let mut tail = String::new();
     let mut left = room / 2;
@@ -117,7 +119,7 @@ pub fn cut_middle(text: &str, columns: usize, ascii: bool) -> String {
         }
         tail.insert(0, character);
     }
-    let head = &text[..fitting(text, room - width(&tail))];
+    let head = &text[..fitting_prefix_len(text, room - width(&tail))];
     format!("{head}{ellipsis}{tail}")
 }
 
@@ -140,7 +142,7 @@ pub fn wrap(text: &str, columns: usize) -> Vec<String> {
             lines.push(std::mem::take(&mut line));
         }
         loop {
-            let fits = fitting(word, columns);
+            let fits = fitting_prefix_len(word, columns);
             if fits == word.len() {
                 break;
             }
@@ -216,7 +218,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn plain_text_stays() {
+    fn plain_text_is_unchanged() {
         for text in [
             "kueue-controller-manager-74f7d7bd55-gq6tc",
             "spread (1 here, 0 on cp-1)",
@@ -229,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn what_acts_on_a_terminal_is_written_out() {
+    fn escapes_terminal_control_characters() {
         assert_eq!(harmless("a\u{1b}[2Jb", false), "a\\u{1b}[2Jb");
         assert_eq!(harmless("a\nb\r\tc\0", false), "a\\u{a}b\\u{d}\\u{9}c\\u{0}");
         assert_eq!(harmless("\u{9b}31m\u{7f}", false), "\\u{9b}31m\\u{7f}");
@@ -241,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_log_takes_for_a_command_is_written_out() {
+    fn escapes_ci_log_commands() {
         for (text, shown) in [
             ("web ::warning::x", "web \\u{3a}:warning\\u{3a}:x"),
             ("::ADD-MASK::x", "\\u{3a}:ADD-MASK\\u{3a}:x"),
@@ -293,13 +295,13 @@ mod tests {
 
     proptest! {
         #[test]
-        fn nothing_harmful_is_left(text in any::<String>(), ascii in any::<bool>()) {
+        fn escaped_text_has_only_plain_characters(text in any::<String>(), ascii in any::<bool>()) {
             let shown = harmless(&text, ascii);
             prop_assert!(shown.chars().all(|character| is_plain(character) && (!ascii || character.is_ascii())));
         }
 
         #[test]
-        fn nothing_is_wider_than_asked(text in any::<String>(), columns in 2_usize..80) {
+        fn output_fits_the_requested_width(text in any::<String>(), columns in 2_usize..80) {
             let text = harmless(&text, false).into_owned();
             prop_assert!(width(&cut_middle(&text, columns, false)) <= columns);
             for line in wrap(&text, columns) {

@@ -22,7 +22,7 @@ pub fn shown(command: &str, ascii: bool) -> Cow<'_, str> {
     }
     let words = arguments(command).into_iter().map(|word| match harmless(word, ascii) {
         Cow::Borrowed(word) => Cow::Borrowed(word),
-        Cow::Owned(_) => Cow::Owned(written_out(&unquoted(word), ascii)),
+        Cow::Owned(_) => Cow::Owned(ansi_c_quote(&unquoted(word), ascii)),
     });
     Cow::Owned(words.collect::<Vec<_>>().join(" "))
 }
@@ -46,7 +46,7 @@ pub fn unquoted(word: &str) -> String {
 }
 
 /// Quotes text as `$'…'`, with Unicode escapes for unsafe characters.
-fn written_out(text: &str, ascii: bool) -> String {
+fn ansi_c_quote(text: &str, ascii: bool) -> String {
     let mut word = "$'".to_owned();
     for (index, character) in text.char_indices() {
         if stands(text, index, character, ascii) && !matches!(character, '\'' | '\\') {
@@ -66,7 +66,7 @@ mod tests {
     use super::{shell_quote, shown};
 
     #[test]
-    fn what_is_shown_means_the_same() {
+    fn escaped_words_round_trip_through_bash() {
         let line = |name: &str| {
             let words = ["kubectl", "delete", "pod", name, "-n", "it's"];
             words.map(shell_quote).join(" ")

@@ -6,10 +6,10 @@ use crate::gpustack::setting::{CARRIED_BELOW, Home};
 use super::reader::{Data, Entry, Map, Node};
 
 /// The key under which the GPUStack chart nests the operator chart's values.
-const CARRIED: &str = "gpustack-operator";
+const SUBCHART_KEY: &str = "gpustack-operator";
 
 /// Top-level keys that only the GPUStack chart has.
-const GPUSTACKS: [&str; 3] = ["higress-core", "higressPlugins", "server"];
+const GPUSTACK_ONLY_KEYS: [&str; 3] = ["higress-core", "higressPlugins", "server"];
 
 /// The chart that a release installs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -49,13 +49,13 @@ impl Of {
 
 /// Extracts the operator chart's values from a release's values, and updates `release` with what
 /// was detected.
-pub fn of_operator(mut root: Map, release: &mut Release) -> Map {
+pub fn extract_operator_values(mut root: Map, release: &mut Release) -> Map {
     let carries = match release.of {
         Of::Operator => false,
         Of::Gpustack => true,
         Of::Unknown => {
-            root.get(CARRIED).is_some_and(|entry| entry.value.map().is_some())
-                || GPUSTACKS.iter().any(|key| root.get(key).is_some())
+            root.get(SUBCHART_KEY).is_some_and(|entry| entry.value.map().is_some())
+                || GPUSTACK_ONLY_KEYS.iter().any(|key| root.get(key).is_some())
         }
     };
     if !carries {
@@ -63,10 +63,10 @@ pub fn of_operator(mut root: Map, release: &mut Release) -> Map {
     }
     release.home.below = CARRIED_BELOW;
     // Without a GPUStack-only key, the parent could be any umbrella chart.
-    if GPUSTACKS.iter().any(|key| root.get(key).is_some()) {
+    if GPUSTACK_ONLY_KEYS.iter().any(|key| root.get(key).is_some()) {
         release.of = Of::Gpustack;
     }
-    let place = root.entries.iter().position(|entry| entry.key == CARRIED);
+    let place = root.entries.iter().position(|entry| entry.key == SUBCHART_KEY);
     let mut own = match place.map(|place| root.entries.remove(place)) {
         Some(Entry { value: Node { data: Data::Map(map), .. }, .. }) => map,
         _ => Map::default(),

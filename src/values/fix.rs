@@ -16,7 +16,7 @@ use super::releases::releases;
 use super::source::{Source, Unreadable};
 
 /// Maximum number of fix passes. One fix can reveal another fixable mistake.
-const PASSES: usize = 10;
+const MAX_PASSES: usize = 10;
 
 /// The result of applying fixes.
 #[derive(Clone, Debug)]
@@ -37,22 +37,23 @@ pub fn mended(
     nodes: Nodes<'_>,
 ) -> Result<Mended, Unreadable> {
     let mut withheld = Vec::new();
-    for _ in 0..PASSES {
+    for _ in 0..MAX_PASSES {
         let faults = lint_all(&releases(sources.clone(), known)?, nodes);
         let fixes = harmless(&sources, known, nodes, &faults);
         let left = faults.iter().filter(|fault| !fault.edits.is_empty() && !fixes.contains(fault));
-        withheld = left.map(|fault| why_not(&sources, known, nodes, &faults, fault)).collect();
+        withheld =
+            left.map(|fault| explain_withheld(&sources, known, nodes, &faults, fault)).collect();
         if fixes.is_empty() {
             break;
         }
         for (file, source) in sources.iter().enumerate() {
             let mut edits = fixes.iter().flat_map(|fault| &fault.edits);
             let changed = edits.any(|edit| edit.at.file == file);
-            if let Some(raw) = readable::raw(source).filter(|_| changed) {
-                return Err(raw.unwritten(source));
+            if let Some(raw) = readable::detect_unrendered(source).filter(|_| changed) {
+                return Err(raw.fix_refusal(source));
             }
         }
-        sources = edited(&sources, &fixes);
+        sources = apply_fixes(&sources, &fixes);
     }
     Ok(Mended { sources, withheld })
 }
@@ -66,10 +67,10 @@ pub fn harmless<'f>(
     faults: &'f [Fault],
 ) -> Vec<&'f Fault> {
     let fixable: Vec<&Fault> = faults.iter().filter(|fault| !fault.edits.is_empty()).collect();
-    let before = harm(faults);
+    let before = breaking_faults(faults);
     let harms = |fixes: &[&Fault]| {
-        let after = releases(edited(sources, fixes), known);
-        after.map_or(true, |after| !harm(&lint_all(&after, nodes)).is_subset(&before))
+        let after = releases(apply_fixes(sources, fixes), known);
+        after.map_or(true, |after| !breaking_faults(&lint_all(&after, nodes)).is_subset(&before))
     };
     if fixable.is_empty() || !harms(&fixable) {
         return fixable;
@@ -85,7 +86,7 @@ pub fn harmless<'f>(
 }
 
 /// Explains why a fix is withheld, with its file and line.
-fn why_not(
+fn explain_withheld(
     sources: &[Source],
     known: &Release,
     nodes: Nodes<'_>,
@@ -94,17 +95,18 @@ fn why_not(
 ) -> String {
     let source = &sources[fault.at.file];
     let line = source.excerpt(fault.at.start, fault.at.end).line;
-    let before = harm(faults);
-    let after = releases(edited(sources, &[fault]), known)
+    let before = breaking_faults(faults);
+    let after = releases(apply_fixes(sources, &[fault]), known)
         .map(|after| lint_all(&after, nodes))
         .unwrap_or_default();
-    let new = after.iter().find(|new| !harm(std::slice::from_ref(new)).is_subset(&before));
+    let new =
+        after.iter().find(|new| !breaking_faults(std::slice::from_ref(new)).is_subset(&before));
     let why = new.map_or("another mistake would come up", |new| &new.message);
     format!("{}:{line} stays as it is: if it were fixed automatically, {why}", source.name)
 }
 
 /// Returns the code and path of each fault that would break something on upgrade.
-fn harm(faults: &[Fault]) -> BTreeSet<(&'static str, String)> {
+fn breaking_faults(faults: &[Fault]) -> BTreeSet<(&'static str, String)> {
     let broken = faults.iter().filter(|fault| breaks_upgrade(fault));
     broken.map(|fault| (fault.code.as_str(), fault.path.clone())).collect()
 }
@@ -123,20 +125,20 @@ fn breaks_upgrade(fault: &Fault) -> bool {
 }
 
 /// Returns the files with `fixes` applied.
-fn edited(sources: &[Source], fixes: &[&Fault]) -> Vec<Source> {
+fn apply_fixes(sources: &[Source], fixes: &[&Fault]) -> Vec<Source> {
     let mut edits: Vec<&Edit> = fixes.iter().flat_map(|fault| &fault.edits).collect();
     // Apply edits back to front, so that earlier offsets stay valid.
     edits.sort_by_key(|edit| std::cmp::Reverse(edit.at));
     let file = |(file, source): (usize, &Source)| {
         let own = edits.iter().copied().filter(|edit| edit.at.file == file);
-        source.with(changed(&source.text, own))
+        source.with(apply_edits(&source.text, own))
     };
     sources.iter().enumerate().map(file).collect()
 }
 
 /// Applies edits that are sorted by descending position. Of two overlapping edits, only the one
 /// later in the text is applied.
-fn changed<'a>(text: &str, edits: impl Iterator<Item = &'a Edit>) -> String {
+fn apply_edits<'a>(text: &str, edits: impl Iterator<Item = &'a Edit>) -> String {
     let mut changed = text.to_owned();
     let mut untouched = text.len();
     for edit in edits.filter(|edit| text.get(edit.at.start..edit.at.end).is_some()) {

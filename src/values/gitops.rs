@@ -2,13 +2,13 @@
 
 use super::chart::Of;
 use super::reader::{Data, Documents, Entry, Map, Node};
-use super::source::{Source, Spot, Unreadable};
+use super::source::{Source, Span, Unreadable};
 use super::within;
 use crate::gpustack::setting::{Version, version};
 
 /// A Helm release that is declared in a manifest.
 #[derive(Clone, Debug, Default)]
-pub struct Held {
+pub struct DeclaredRelease {
     /// The kind and name, which identify the release when a later file patches it.
     pub name: String,
     /// The release's chart, or `None` if it is not a GPUStack chart.
@@ -20,22 +20,25 @@ pub struct Held {
     /// Other value sources that the release refers to.
     pub more: Vec<String>,
     /// Embedded YAML strings whose contents cannot be edited in place.
-    pub solid: Vec<Spot>,
+    pub solid: Vec<Span>,
     /// Anchors inside embedded YAML strings that an alias refers to.
-    pub anchors: Vec<Spot>,
+    pub anchors: Vec<Span>,
 }
 
 /// Returns the releases that a file declares, or `None` if it is a plain values file.
 ///
 /// # Errors
 /// Fails if an embedded values string is not valid YAML.
-pub fn held(source: &Source, documents: &Documents) -> Result<Option<Vec<Held>>, Unreadable> {
+pub fn declared_releases(
+    source: &Source,
+    documents: &Documents,
+) -> Result<Option<Vec<DeclaredRelease>>, Unreadable> {
     let finder = Finder { source, roots: &documents.roots };
     let mut found = Vec::new();
     let mut objects = false;
     for root in &documents.roots {
         objects |= root.find(&["apiVersion"]).is_some() && root.find(&["kind"]).is_some();
-        objects |= finder.look(root, &mut found)?;
+        objects |= finder.collect_releases(root, &mut found)?;
     }
     Ok(objects.then_some(found))
 }
@@ -57,14 +60,18 @@ fn entry<'a>(node: &'a Node, keys: &[&str]) -> Option<&'a Entry> {
 }
 
 /// Returns the string items of a list.
-fn texts(node: Option<&Node>) -> impl Iterator<Item = String> {
+fn string_items(node: Option<&Node>) -> impl Iterator<Item = String> {
     node.map(Node::items).unwrap_or_default().iter().filter_map(Node::text).map(str::to_owned)
 }
 
 impl Finder<'_> {
     /// Adds a document's releases to `found`. Returns whether the document is a kustomization or a
     /// helmfile, which need not have `apiVersion` and `kind`.
-    fn look(&self, root: &Node, found: &mut Vec<Held>) -> Result<bool, Unreadable> {
+    fn collect_releases(
+        &self,
+        root: &Node,
+        found: &mut Vec<DeclaredRelease>,
+    ) -> Result<bool, Unreadable> {
         let kind = text(root, &["kind"]).unwrap_or_default();
         match (text(root, &["apiVersion"]).unwrap_or_default().split('/').next(), kind) {
             (Some("helm.toolkit.fluxcd.io" | "helm.fluxcd.io"), "HelmRelease") => {
@@ -80,7 +87,7 @@ impl Finder<'_> {
             (_, "HelmChartInflationGenerator") => found.push(kustomize(root)),
             (Some("v1"), "List") => {
                 for item in root.find(&["items"]).map(Node::items).unwrap_or_default() {
-                    self.look(item, found)?;
+                    self.collect_releases(item, found)?;
                 }
             }
             _ => {}
@@ -95,7 +102,7 @@ impl Finder<'_> {
     }
 
     /// Reads a Flux `HelmRelease`. Its inline values override those from `valuesFrom`.
-    fn flux(&self, root: &Node) -> Result<Held, Unreadable> {
+    fn flux(&self, root: &Node) -> Result<DeclaredRelease, Unreadable> {
         let spec = ["spec", "chart", "spec"];
         let chart = text(root, &[&spec[..], &["chart"]].concat());
         let referred = text(root, &["spec", "chartRef", "name"]);
@@ -112,63 +119,78 @@ impl Finder<'_> {
             let said = |key| text(from, &[key]).unwrap_or_default();
             format!("{} {}", said("kind"), said("name"))
         });
-        let mut held = self.named(root, [chart, address, referred], tag);
+        let mut held = self.new_release(root, [chart, address, referred], tag);
         held.more.extend(from);
-        self.add(&mut held, entry(root, &["spec", "values"]))?;
+        self.add_values(&mut held, entry(root, &["spec", "values"]))?;
         Ok(held)
     }
 
     /// Reads each Helm source of an Argo CD application.
-    fn argo(&self, root: &Node, spec: &[&str], found: &mut Vec<Held>) -> Result<(), Unreadable> {
+    fn argo(
+        &self,
+        root: &Node,
+        spec: &[&str],
+        found: &mut Vec<DeclaredRelease>,
+    ) -> Result<(), Unreadable> {
         let Some(spec) = root.find(spec) else { return Ok(()) };
         let several = spec.find(&["sources"]).map(Node::items).unwrap_or_default();
         for origin in spec.find(&["source"]).into_iter().chain(several) {
             let Some(helm) = origin.find(&["helm"]) else { continue };
             let said = |key| text(origin, &[key]);
             let names = [said("chart"), said("path"), said("repoURL")];
-            let mut held = self.named(root, names, said("targetRevision"));
-            held.more.extend(texts(helm.find(&["valueFiles"])));
+            let mut held = self.new_release(root, names, said("targetRevision"));
+            held.more.extend(string_items(helm.find(&["valueFiles"])));
             // `valuesObject` replaces `values` entirely instead of being merged with it.
             let object = entry(helm, &["valuesObject"]).filter(|entry| !entry.value.is_empty());
-            self.add(&mut held, object.or_else(|| entry(helm, &["values"])))?;
+            self.add_values(&mut held, object.or_else(|| entry(helm, &["values"])))?;
             let parameters = helm.find(&["parameters"]).map(Node::items).unwrap_or_default();
-            held.values.extend(parameters.iter().filter_map(parameter));
+            held.values.extend(parameters.iter().filter_map(set_parameter));
             found.push(held);
         }
         Ok(())
     }
 
     /// Reads a k3s or RKE2 `HelmChart` or `HelmChartConfig`.
-    fn k3s(&self, root: &Node) -> Result<Held, Unreadable> {
+    fn k3s(&self, root: &Node) -> Result<DeclaredRelease, Unreadable> {
         let said = |key| text(root, &["spec", key]);
-        let mut held = self.named(root, [said("chart"), said("repo"), None], said("version"));
+        let mut held = self.new_release(root, [said("chart"), said("repo"), None], said("version"));
         held.name = format!("HelmChart {}", text(root, &["metadata", "name"]).unwrap_or_default());
-        self.add(&mut held, entry(root, &["spec", "valuesContent"]))?;
-        self.add(&mut held, entry(root, &["spec", "values"]))?;
+        self.add_values(&mut held, entry(root, &["spec", "valuesContent"]))?;
+        self.add_values(&mut held, entry(root, &["spec", "values"]))?;
         let set = root.find(&["spec", "set"]).and_then(Node::map);
         let set = set.map(|map| map.entries.as_slice()).unwrap_or_default();
-        held.values.extend(set.iter().map(|entry| nested(&entry.key, entry.at, &entry.value)));
+        held.values
+            .extend(set.iter().map(|entry| expand_dotted_key(&entry.key, entry.at, &entry.value)));
         Ok(held)
     }
 
     /// Creates a release named after its object. The first recognized entry of `charts` determines
     /// the chart.
-    fn named(&self, root: &Node, charts: [Option<&str>; 3], tag: Option<&str>) -> Held {
+    fn new_release(
+        &self,
+        root: &Node,
+        charts: [Option<&str>; 3],
+        tag: Option<&str>,
+    ) -> DeclaredRelease {
         let said = |key| text(root, &["metadata", key]).unwrap_or_default();
         let name = said("name");
         let chart = charts.into_iter().flatten().find_map(Of::named);
         let unsaid = charts.iter().all(Option::is_none);
-        Held {
+        DeclaredRelease {
             name: format!("{}/{name}", text(root, &["kind"]).unwrap_or_default()),
             // A patch does not repeat the chart, so fall back to the object's name.
             of: chart.or_else(|| Of::named(name).filter(|_| unsaid).map(|_| Of::Unknown)),
             version: tag.and_then(version),
-            ..Held::default()
+            ..DeclaredRelease::default()
         }
     }
 
     /// Adds a layer of values, given as a map or as a YAML string.
-    fn add(&self, held: &mut Held, entry: Option<&Entry>) -> Result<(), Unreadable> {
+    fn add_values(
+        &self,
+        held: &mut DeclaredRelease,
+        entry: Option<&Entry>,
+    ) -> Result<(), Unreadable> {
         let Some(entry) = entry else { return Ok(()) };
         match &entry.value.data {
             Data::Map(map) => held.values.push(map.clone()),
@@ -177,7 +199,7 @@ impl Finder<'_> {
                 held.solid.extend(solid);
                 held.anchors.extend(read.anchors);
                 let root = read.roots.into_iter().next();
-                held.values.push(super::reader::map_of(self.source, root)?);
+                held.values.push(super::reader::root_map(self.source, root)?);
             }
             _ => {}
         }
@@ -186,12 +208,12 @@ impl Finder<'_> {
 }
 
 /// Reads a helmfile release.
-fn helmfile(release: &Node) -> Held {
+fn helmfile(release: &Node) -> DeclaredRelease {
     let said = |key| text(release, &[key]);
     let values = release.find(&["values"]).map(Node::items).unwrap_or_default();
     let set = release.find(&["set"]).map(Node::items).unwrap_or_default();
     let maps = values.iter().filter_map(Node::map).cloned();
-    Held {
+    DeclaredRelease {
         name: format!(
             "release {}/{}",
             said("namespace").unwrap_or_default(),
@@ -199,34 +221,34 @@ fn helmfile(release: &Node) -> Held {
         ),
         of: said("chart").and_then(Of::named),
         version: said("version").and_then(version),
-        values: maps.chain(set.iter().filter_map(parameter)).collect(),
-        more: texts(release.find(&["values"])).collect(),
-        ..Held::default()
+        values: maps.chain(set.iter().filter_map(set_parameter)).collect(),
+        more: string_items(release.find(&["values"])).collect(),
+        ..DeclaredRelease::default()
     }
 }
 
 /// Reads a chart entry of a kustomization.
-fn kustomize(chart: &Node) -> Held {
+fn kustomize(chart: &Node) -> DeclaredRelease {
     let said = |key| text(chart, &[key]);
     let files = said("valuesFile").map(str::to_owned).into_iter();
-    Held {
+    DeclaredRelease {
         name: format!("chart {}", said("releaseName").or(said("name")).unwrap_or_default()),
         of: said("name").or(said("repo")).and_then(Of::named),
         version: said("version").and_then(version),
         values: chart.find(&["valuesInline"]).and_then(Node::map).cloned().into_iter().collect(),
-        more: files.chain(texts(chart.find(&["additionalValuesFiles"]))).collect(),
-        ..Held::default()
+        more: files.chain(string_items(chart.find(&["additionalValuesFiles"]))).collect(),
+        ..DeclaredRelease::default()
     }
 }
 
 /// Converts a `name` and `value` pair to values, as `helm --set` does.
-fn parameter(item: &Node) -> Option<Map> {
+fn set_parameter(item: &Node) -> Option<Map> {
     let entry = entry(item, &["name"])?;
-    Some(nested(entry.value.text()?, entry.value.at, item.find(&["value"])?))
+    Some(expand_dotted_key(entry.value.text()?, entry.value.at, item.find(&["value"])?))
 }
 
 /// Expands a dotted key into nested maps.
-fn nested(path: &str, at: Spot, value: &Node) -> Map {
+fn expand_dotted_key(path: &str, at: Span, value: &Node) -> Map {
     let data = match &value.data {
         Data::Text(text) => super::reader::plain(text),
         other => other.clone(),

@@ -69,9 +69,9 @@ pub const KEYS: &[(&str, Takes)] = &[
     ("nfd", Meant("node-feature-discovery")),
     ("csi-nfs", Meant("csi-driver-nfs")),
     ("csi-s3", Meant("csi-driver-s3")),
-    ("tolerations", Nothing(EACH)),
+    ("tolerations", Nothing(SET_PER_COMPONENT)),
     ("nodeSelector", Meant("global.nodeSelector")),
-    ("affinity", Nothing(EACH)),
+    ("affinity", Nothing(SET_PER_COMPONENT)),
     ("replicas", Meant("worker.replicas")),
     ("replicaCount", Meant("worker.replicas")),
     ("podDisruptionBudget", Meant("worker.podDisruptionBudget")),
@@ -103,9 +103,9 @@ pub const KEYS: &[(&str, Takes)] = &[
     ),
     ("global.nodeSelector", Labels),
     ("global.imagePullSecrets", Entries),
-    ("global.tolerations", Nothing(EACH)),
-    ("global.affinity", Nothing(EACH)),
-    ("global.priorityClassName", Nothing(EACH)),
+    ("global.tolerations", Nothing(SET_PER_COMPONENT)),
+    ("global.affinity", Nothing(SET_PER_COMPONENT)),
+    ("global.priorityClassName", Nothing(SET_PER_COMPONENT)),
     // The worker.
     ("worker", Keys(&["dataDir", "env", "image", "resources", "securePort"])),
     ("worker.enabled", Flag),
@@ -114,7 +114,7 @@ pub const KEYS: &[(&str, Takes)] = &[
     ("worker.podDisruptionBudget", Keys(&[])),
     ("worker.podDisruptionBudget.enabled", Flag),
     ("worker.podDisruptionBudget.minAvailable", Share),
-    ("worker.podDisruptionBudget.maxUnavailable", Nothing(ONLY_MIN)),
+    ("worker.podDisruptionBudget.maxUnavailable", Nothing(ONLY_MIN_AVAILABLE)),
     ("worker.podDisruptionBudget.enable", Meant("worker.podDisruptionBudget.enabled")),
     ("worker.topologySpreadConstraints", Entries),
     ("worker.affinity", Object),
@@ -161,7 +161,7 @@ pub const KEYS: &[(&str, Takes)] = &[
     ("kueue.controllerManager.podDisruptionBudget", Keys(&[])),
     ("kueue.controllerManager.podDisruptionBudget.enabled", Flag),
     ("kueue.controllerManager.podDisruptionBudget.minAvailable", Share),
-    ("kueue.controllerManager.podDisruptionBudget.maxUnavailable", Nothing(ONLY_MIN)),
+    ("kueue.controllerManager.podDisruptionBudget.maxUnavailable", Nothing(ONLY_MIN_AVAILABLE)),
     (
         "kueue.controllerManager.podDisruptionBudget.enable",
         Meant("kueue.controllerManager.podDisruptionBudget.enabled"),
@@ -220,7 +220,7 @@ pub const KEYS: &[(&str, Takes)] = &[
         "node-feature-discovery.prometheus.enabled",
         Meant("node-feature-discovery.prometheus.enable"),
     ),
-    ("node-feature-discovery.master", Keys(NFD_POD)),
+    ("node-feature-discovery.master", Keys(NFD_POD_KEYS)),
     ("node-feature-discovery.master.enable", Flag),
     ("node-feature-discovery.master.enabled", Meant("node-feature-discovery.master.enable")),
     ("node-feature-discovery.master.replicaCount", Count),
@@ -249,7 +249,7 @@ pub const KEYS: &[(&str, Takes)] = &[
         "node-feature-discovery.master.strategyType",
         Nothing("it always has the default rolling update"),
     ),
-    ("node-feature-discovery.gc", Keys(NFD_POD)),
+    ("node-feature-discovery.gc", Keys(NFD_POD_KEYS)),
     ("node-feature-discovery.gc.enable", Flag),
     ("node-feature-discovery.gc.enabled", Meant("node-feature-discovery.gc.enable")),
     ("node-feature-discovery.gc.replicaCount", Count),
@@ -265,12 +265,12 @@ pub const KEYS: &[(&str, Takes)] = &[
     ("node-feature-discovery.gc.affinity", Object),
     ("node-feature-discovery.gc.tolerations", Entries),
     ("node-feature-discovery.gc.nodeSelector", Labels),
-    ("node-feature-discovery.worker", Keys(NFD_POD)),
+    ("node-feature-discovery.worker", Keys(NFD_POD_KEYS)),
     ("node-feature-discovery.worker.enable", Flag),
     ("node-feature-discovery.worker.enabled", Meant("node-feature-discovery.worker.enable")),
     ("node-feature-discovery.worker.tolerations", Entries),
     ("node-feature-discovery.worker.nodeSelector", Labels),
-    ("node-feature-discovery.worker.replicaCount", Nothing(DAEMON)),
+    ("node-feature-discovery.worker.replicaCount", Nothing(NO_DAEMON_SET_REPLICAS)),
     // The NFS driver.
     (
         "csi-driver-nfs",
@@ -315,7 +315,7 @@ pub const KEYS: &[(&str, Takes)] = &[
     ("csi-driver-nfs.controller.affinity", Object),
     ("csi-driver-nfs.controller.runOnControlPlane", Flag),
     ("csi-driver-nfs.controller.runOnMaster", Flag),
-    ("csi-driver-nfs.controller.podDisruptionBudget", Nothing(OWN_BUDGET)),
+    ("csi-driver-nfs.controller.podDisruptionBudget", Nothing(NO_PDB_IN_CHART)),
     ("csi-driver-nfs.controller.replicaCount", Meant("csi-driver-nfs.controller.replicas")),
     ("csi-driver-nfs.controller.strategy", Meant("csi-driver-nfs.controller.strategyType")),
     ("csi-driver-nfs.controller.tolerations", Entries),
@@ -339,7 +339,7 @@ pub const KEYS: &[(&str, Takes)] = &[
     ("csi-driver-nfs.node.nodeSelector", Labels),
     ("csi-driver-nfs.node.livenessProbe", Keys(&[])),
     ("csi-driver-nfs.node.livenessProbe.healthPort", Count),
-    ("csi-driver-nfs.node.replicas", Nothing(DAEMON)),
+    ("csi-driver-nfs.node.replicas", Nothing(NO_DAEMON_SET_REPLICAS)),
     (
         "csi-driver-nfs.externalSnapshotter",
         Keys(&[
@@ -395,7 +395,7 @@ pub const KEYS: &[(&str, Takes)] = &[
     ("csi-driver-s3.controller.affinity", Object),
     ("csi-driver-s3.controller.runOnControlPlane", Flag),
     ("csi-driver-s3.controller.runOnMaster", Flag),
-    ("csi-driver-s3.controller.podDisruptionBudget", Nothing(OWN_BUDGET)),
+    ("csi-driver-s3.controller.podDisruptionBudget", Nothing(NO_PDB_IN_CHART)),
     ("csi-driver-s3.controller.replicaCount", Meant("csi-driver-s3.controller.replicas")),
     ("csi-driver-s3.controller.strategy", Meant("csi-driver-s3.controller.strategyType")),
     ("csi-driver-s3.controller.tolerations", Entries),
@@ -416,17 +416,17 @@ pub const KEYS: &[(&str, Takes)] = &[
     ("csi-driver-s3.node.nodeSelector", Labels),
     ("csi-driver-s3.node.livenessProbe", Keys(&[])),
     ("csi-driver-s3.node.livenessProbe.healthPort", Count),
-    ("csi-driver-s3.node.replicas", Nothing(DAEMON)),
+    ("csi-driver-s3.node.replicas", Nothing(NO_DAEMON_SET_REPLICAS)),
 ];
 
 const STRATEGIES: &[&str] = &["Recreate", "RollingUpdate"];
-const EACH: &str = "each component has its own list";
-const ONLY_MIN: &str = "the PDB takes minAvailable alone";
-const OWN_BUDGET: &str = "the chart renders no PDB for it: apply one of your own";
-const DAEMON: &str = "a DaemonSet has one pod a node";
+const SET_PER_COMPONENT: &str = "each component has its own list";
+const ONLY_MIN_AVAILABLE: &str = "the PDB takes minAvailable alone";
+const NO_PDB_IN_CHART: &str = "the chart renders no PDB for it: apply one of your own";
+const NO_DAEMON_SET_REPLICAS: &str = "a DaemonSet has one pod a node";
 
 /// Unchecked keys of NFD's master, gc and worker.
-const NFD_POD: &[&str] = &[
+const NFD_POD_KEYS: &[&str] = &[
     "annotations",
     "config",
     "daemonsetAnnotations",
@@ -479,7 +479,7 @@ pub fn takes(path: &str) -> Option<Takes> {
 }
 
 /// Returns the names of the keys that the chart reads in the map at `path`.
-pub fn within(path: &str) -> Vec<&'static str> {
+pub fn child_keys(path: &str) -> Vec<&'static str> {
     let mut keys: Vec<&str> = KEYS
         .iter()
         .filter(|(_, takes)| !matches!(takes, Meant(_) | Nothing(_)))
@@ -500,7 +500,7 @@ mod tests {
     use crate::gpustack::components::ComponentId;
 
     #[test]
-    fn the_table_is_whole() {
+    fn table_is_consistent() {
         assert_eq!(TABLE.len(), KEYS.len(), "a key is there twice");
         for (path, takes) in KEYS {
             let parent = path.rsplit_once('.').map_or("", |(parent, _)| parent);
@@ -520,7 +520,7 @@ mod tests {
     }
 
     #[test]
-    fn every_key_of_a_component_does_something() {
+    fn every_component_key_is_read_by_the_chart() {
         for id in ComponentId::ALL {
             let info = id.info();
             let budget = info.budget.map(|(key, switch)| format!("{key}.{switch}"));
@@ -544,7 +544,7 @@ mod tests {
         assert_eq!(takes("worker.replicas"), Some(Count));
         assert_eq!(takes("worker.image"), Some(Any));
         assert_eq!(takes("workers"), None);
-        assert!(within("").contains(&"kueue") && within("worker").contains(&"replicas"));
-        assert!(!within("worker").contains(&"replicaCount"));
+        assert!(child_keys("").contains(&"kueue") && child_keys("worker").contains(&"replicas"));
+        assert!(!child_keys("worker").contains(&"replicaCount"));
     }
 }

@@ -6,11 +6,11 @@ use crate::text::shell::shell_quote;
 
 use super::keys::{self, Takes};
 use super::reader::{Data, Map, Node, Values};
-use super::source::{Source, Spot, Unreadable};
+use super::source::{Source, Span, Unreadable};
 
 /// A templated or encrypted file, with the command that turns it into plain values.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Raw {
+pub struct Unrendered {
     /// A description of the file that completes "it is …".
     pub what: String,
     pub command: String,
@@ -24,14 +24,14 @@ pub struct Raw {
 const LINT: &str = "kubectl gpustack-ha values lint -";
 
 /// The prefix of a SOPS-encrypted value.
-const ENCRYPTED: &str = "ENC[AES256_GCM,";
+const SOPS_PREFIX: &str = "ENC[AES256_GCM,";
 
 /// Returns the preprocessing that a file needs, or `None` for plain YAML.
-pub fn raw(source: &Source) -> Option<Raw> {
-    sealed(source).or_else(|| template(source))
+pub fn detect_unrendered(source: &Source) -> Option<Unrendered> {
+    detect_encryption(source).or_else(|| detect_template(source))
 }
 
-fn file(source: &Source) -> String {
+fn file_argument(source: &Source) -> String {
     match source.name.as_str() {
         "standard input" => "FILE".to_owned(),
         name => shell_quote(name),
@@ -39,26 +39,26 @@ fn file(source: &Source) -> String {
 }
 
 /// Detects files encrypted by SOPS or Ansible Vault from their markers.
-fn sealed(source: &Source) -> Option<Raw> {
+fn detect_encryption(source: &Source) -> Option<Unrendered> {
     let text = &source.text;
-    let file = file(source);
+    let file = file_argument(source);
     if text.starts_with("$ANSIBLE_VAULT;") {
         let command = format!("ansible-vault view {file} | {LINT}");
         let what = "encrypted by Ansible".to_owned();
-        return Some(Raw { what, command, breaks: true, offset: 0 });
+        return Some(Unrendered { what, command, breaks: true, offset: 0 });
     }
     let marked = text.contains("sops") && text.contains("lastmodified") && text.contains("mac");
-    let offset = text.find(ENCRYPTED).filter(|_| marked)?;
+    let offset = text.find(SOPS_PREFIX).filter(|_| marked)?;
     let command = format!("sops -d {file} | {LINT}");
-    Some(Raw { what: "encrypted by SOPS".to_owned(), command, breaks: false, offset })
+    Some(Unrendered { what: "encrypted by SOPS".to_owned(), command, breaks: false, offset })
 }
 
 /// Detects a template from its first placeholder.
-fn template(source: &Source) -> Option<Raw> {
+fn detect_template(source: &Source) -> Option<Unrendered> {
     let mut start = 0;
     for line in source.text.split_inclusive('\n') {
-        if let Some((offset, mark)) = mark(line) {
-            return Some(filled_in(source, mark, start + offset));
+        if let Some((offset, mark)) = find_template_marker(line) {
+            return Some(describe_template(source, mark, start + offset));
         }
         start += line.len();
     }
@@ -67,7 +67,7 @@ fn template(source: &Source) -> Option<Raw> {
 
 /// Finds the first template marker in a line. In a comment, only control directives count, because
 /// they can remove other lines.
-fn mark(line: &str) -> Option<(usize, &'static str)> {
+fn find_template_marker(line: &str) -> Option<(usize, &'static str)> {
     let comment = line.trim_start().starts_with('#');
     let found = ["{%", "{{", "${"].into_iter().filter_map(|mark| Some((line.find(mark)?, mark)));
     let (offset, mark) = found.min()?;
@@ -85,8 +85,8 @@ fn mark(line: &str) -> Option<(usize, &'static str)> {
 }
 
 /// Guesses the template engine from the marker and the file, and suggests a command to render it.
-fn filled_in(source: &Source, mark: &str, offset: usize) -> Raw {
-    let (file, text) = (file(source), &source.text);
+fn describe_template(source: &Source, mark: &str, offset: usize) -> Unrendered {
+    let (file, text) = (file_argument(source), &source.text);
     let jinja = text.contains("{%") || source.name.ends_with(".j2");
     let (what, command) = match mark {
         "${" if text.contains(":=") || text.contains("toolkit.fluxcd.io") => {
@@ -115,12 +115,12 @@ fn filled_in(source: &Source, mark: &str, offset: usize) -> Raw {
         ),
         _ => ("a template with {{ … }}", format!("helm template CHART | {LINT}")),
     };
-    Raw { what: what.to_owned(), command, breaks: mark != "${", offset }
+    Unrendered { what: what.to_owned(), command, breaks: mark != "${", offset }
 }
 
-impl Raw {
+impl Unrendered {
     /// Builds the error for `--fix` refusing to modify the file.
-    pub fn unwritten(&self, source: &Source) -> Unreadable {
+    pub fn fix_refusal(&self, source: &Source) -> Unreadable {
         Unreadable {
             name: source.name.clone(),
             place: None,
@@ -143,41 +143,45 @@ impl Raw {
 ///
 /// # Errors
 /// Fails at the first such value.
-pub fn known(values: &Values) -> Result<(), Unreadable> {
-    let Some(at) = open("", &values.root) else { return Ok(()) };
+pub fn check_no_placeholders(values: &Values) -> Result<(), Unreadable> {
+    let Some(at) = first_relevant_placeholder("", &values.root) else { return Ok(()) };
     let source = &values.sources[at.file];
-    raw(source).map_or(Ok(()), |raw| Err(raw.unreadable(source, Some(at.start))))
+    detect_unrendered(source).map_or(Ok(()), |raw| Err(raw.unreadable(source, Some(at.start))))
 }
 
 /// Returns the first placeholder in a key, or in a value that the linter checks.
-fn open(path: &str, map: &Map) -> Option<Spot> {
+fn first_relevant_placeholder(path: &str, map: &Map) -> Option<Span> {
     map.entries.iter().find_map(|entry| {
         let below =
             if path.is_empty() { entry.key.clone() } else { format!("{path}.{}", entry.key) };
-        if placeholder(&entry.key) {
+        if is_placeholder(&entry.key) {
             return Some(entry.at);
         }
         match (keys::takes(&below), &entry.value.data) {
-            (Some(Takes::Keys(_)), Data::Map(map)) => open(&below, map),
+            (Some(Takes::Keys(_)), Data::Map(map)) => first_relevant_placeholder(&below, map),
             (Some(Takes::Any), _) => None,
             (None, Data::Map(_)) => None,
-            _ => within(&entry.value),
+            _ => first_placeholder(&entry.value),
         }
     })
 }
 
 /// Returns the first placeholder at any depth in a value.
-fn within(node: &Node) -> Option<Spot> {
+fn first_placeholder(node: &Node) -> Option<Span> {
     match &node.data {
-        Data::Text(text) => placeholder(text).then_some(node.at),
-        Data::List(items) => items.iter().find_map(within),
+        Data::Text(text) => is_placeholder(text).then_some(node.at),
+        Data::List(items) => items.iter().find_map(first_placeholder),
         Data::Map(map) => map.entries.iter().find_map(|entry| {
-            if placeholder(&entry.key) { Some(entry.at) } else { within(&entry.value) }
+            if is_placeholder(&entry.key) {
+                Some(entry.at)
+            } else {
+                first_placeholder(&entry.value)
+            }
         }),
         _ => None,
     }
 }
 
-fn placeholder(text: &str) -> bool {
-    text.starts_with(ENCRYPTED) || text.lines().any(|line| mark(line).is_some())
+fn is_placeholder(text: &str) -> bool {
+    text.starts_with(SOPS_PREFIX) || text.lines().any(|line| find_template_marker(line).is_some())
 }

@@ -13,7 +13,7 @@ use crate::text::scalar::{self, Scalar};
 
 use super::chart::Release;
 use super::releases::releases;
-use super::source::{Source, Spot, Unreadable};
+use super::source::{Source, Span, Unreadable};
 
 /// Maximum nesting depth, after aliases are expanded.
 const DEPTH: usize = 100;
@@ -25,7 +25,7 @@ const SIZE: usize = 2_000_000;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Node {
     /// The location of the value.
-    pub at: Spot,
+    pub at: Span,
     pub data: Data,
 }
 
@@ -49,7 +49,7 @@ pub struct Map {
     /// The effective entries.
     pub entries: Vec<Entry>,
     /// Entries that a later duplicate overrides, each with the location of that duplicate.
-    pub lost: Vec<(Entry, Spot)>,
+    pub lost: Vec<(Entry, Span)>,
 }
 
 /// A key-value pair in a map.
@@ -57,7 +57,7 @@ pub struct Map {
 pub struct Entry {
     pub key: String,
     /// The location of the key.
-    pub at: Spot,
+    pub at: Span,
     pub value: Node,
 }
 
@@ -69,12 +69,12 @@ pub struct Values {
     /// The effective values of the operator chart.
     pub root: Map,
     /// The first key of each file's second YAML document, which Helm does not read.
-    pub unread: Vec<(String, Spot)>,
+    pub unread: Vec<(String, Span)>,
     /// Anchors that an alias refers to. A key that holds one is in use even if the chart ignores
     /// it.
-    pub anchors: Vec<Spot>,
+    pub anchors: Vec<Span>,
     /// Embedded YAML strings whose contents cannot be edited in place.
-    pub solid: Vec<Spot>,
+    pub solid: Vec<Span>,
     /// The release that the values belong to.
     pub release: Release,
 }
@@ -85,9 +85,9 @@ pub struct Documents {
     /// The root of each non-empty document.
     pub roots: Vec<Node>,
     /// The first key of the second document.
-    pub unread: Option<(String, Spot)>,
+    pub unread: Option<(String, Span)>,
     /// Anchors that an alias refers to.
-    pub anchors: Vec<Spot>,
+    pub anchors: Vec<Span>,
     /// The parse error in a later document, if any.
     pub broken: Option<Unreadable>,
 }
@@ -172,23 +172,23 @@ impl Node {
     }
 
     /// Maps every location with `place`, for example from an embedded string to its file.
-    pub(super) fn placed(self, place: &impl Fn(Spot) -> Spot) -> Self {
+    pub(super) fn map_spans(self, place: &impl Fn(Span) -> Span) -> Self {
         let data = match self.data {
             Data::List(items) => {
-                Data::List(items.into_iter().map(|item| item.placed(place)).collect())
+                Data::List(items.into_iter().map(|item| item.map_spans(place)).collect())
             }
-            Data::Map(map) => Data::Map(map.placed(place)),
+            Data::Map(map) => Data::Map(map.map_spans(place)),
             other => other,
         };
         Self { at: place(self.at), data }
     }
 
     /// Copies the value with every location set to `at`, for alias expansion.
-    fn moved(&self, at: Spot) -> Self {
+    fn relocated(&self, at: Span) -> Self {
         let data = match &self.data {
-            Data::List(items) => Data::List(items.iter().map(|item| item.moved(at)).collect()),
+            Data::List(items) => Data::List(items.iter().map(|item| item.relocated(at)).collect()),
             Data::Map(map) => Data::Map(Map {
-                entries: map.entries.iter().map(|entry| entry.moved(at)).collect(),
+                entries: map.entries.iter().map(|entry| entry.relocated(at)).collect(),
                 // Duplicate keys are reported only once, at the anchor.
                 lost: Vec::new(),
             }),
@@ -199,8 +199,8 @@ impl Node {
 }
 
 impl Entry {
-    fn moved(&self, at: Spot) -> Self {
-        Self { key: self.key.clone(), at, value: self.value.moved(at) }
+    fn relocated(&self, at: Span) -> Self {
+        Self { key: self.key.clone(), at, value: self.value.relocated(at) }
     }
 }
 
@@ -210,10 +210,10 @@ impl Map {
         self.entries.iter().find(|entry| entry.key == key)
     }
 
-    pub(super) fn placed(self, place: &impl Fn(Spot) -> Spot) -> Self {
+    pub(super) fn map_spans(self, place: &impl Fn(Span) -> Span) -> Self {
         let entry = |entry: Entry| Entry {
             at: place(entry.at),
-            value: entry.value.placed(place),
+            value: entry.value.map_spans(place),
             key: entry.key,
         };
         Self {
@@ -270,7 +270,7 @@ pub fn documents(source: &Source, file: usize) -> Result<Documents, Unreadable> 
 ///
 /// # Errors
 /// Fails if the root is not a map, as Helm does.
-pub fn map_of(source: &Source, root: Option<Node>) -> Result<Map, Unreadable> {
+pub fn root_map(source: &Source, root: Option<Node>) -> Result<Map, Unreadable> {
     match root {
         None | Some(Node { data: Data::Null, .. }) => Ok(Map::default()),
         Some(Node { data: Data::Map(map), .. }) => Ok(map),
@@ -301,7 +301,7 @@ impl Values {
     /// Fails if the source is not a YAML map.
     pub fn plain(source: Source) -> Result<Self, Unreadable> {
         let read = documents(&source, 0)?;
-        let root = map_of(&source, read.roots.into_iter().next())?;
+        let root = root_map(&source, read.roots.into_iter().next())?;
         Ok(Self { sources: [source].into(), root, ..Self::default() })
     }
 
@@ -321,7 +321,7 @@ impl Values {
 }
 
 /// A list or map that is still being parsed.
-struct Open {
+struct OpenCollection {
     start: usize,
     anchor: usize,
     map: bool,
@@ -339,13 +339,13 @@ struct Anchored {
 struct Reader<'a> {
     source: &'a Source,
     file: usize,
-    open: Vec<Open>,
+    open: Vec<OpenCollection>,
     documents: usize,
     roots: Vec<Node>,
     anchors: HashMap<usize, Anchored>,
     size: usize,
-    unread: Option<(String, Spot)>,
-    used: Vec<Spot>,
+    unread: Option<(String, Span)>,
+    used: Vec<Span>,
 }
 
 impl<'a> Reader<'a> {
@@ -363,9 +363,9 @@ impl<'a> Reader<'a> {
         }
     }
 
-    fn spot(&self, start: usize, end: usize) -> Spot {
+    fn spot(&self, start: usize, end: usize) -> Span {
         let file = self.file;
-        Spot { file, start, end }
+        Span { file, start, end }
     }
 
     fn read(&mut self) -> Result<(), Unreadable> {
@@ -373,7 +373,7 @@ impl<'a> Reader<'a> {
         let mut options = Options::default();
         options.set_emit_comments(false);
         for parsed in Parser::new_from_str_with_options(&source.text, options) {
-            let (event, span) = parsed.map_err(|error| refused(source, &error))?;
+            let (event, span) = parsed.map_err(|error| syntax_error(source, &error))?;
             let range = span.byte_range().unwrap_or_default();
             match event {
                 Event::DocumentStart { .. } => self.documents += 1,
@@ -406,7 +406,7 @@ impl<'a> Reader<'a> {
         if self.open.len() >= DEPTH {
             return Err(self.source.unreadable(start, format!("nested more than {DEPTH} deep")));
         }
-        self.open.push(Open { start, anchor, map, children: Vec::new(), depth: 0 });
+        self.open.push(OpenCollection { start, anchor, map, children: Vec::new(), depth: 0 });
         Ok(())
     }
 
@@ -419,7 +419,7 @@ impl<'a> Reader<'a> {
         self.add(Node { at, data }, open.anchor, open.depth + 1, size + 1)
     }
 
-    fn alias(&mut self, id: usize, at: Spot) -> Result<(), Unreadable> {
+    fn alias(&mut self, id: usize, at: Span) -> Result<(), Unreadable> {
         let Some(anchored) = self.anchors.get(&id) else {
             return Err(self.source.unreadable(at.start, "an alias within what it refers to"));
         };
@@ -430,7 +430,7 @@ impl<'a> Reader<'a> {
                 .source
                 .unreadable(at.start, "the aliases bring in more than any values file needs"));
         }
-        let node = anchored.node.moved(at);
+        let node = anchored.node.relocated(at);
         self.used.push(anchored.node.at);
         self.add(node, 0, depth, size)
     }
@@ -478,20 +478,20 @@ impl<'a> Reader<'a> {
                 _ => self.source.slice(key.at).to_owned(),
             };
             if name == "<<" {
-                for entry in self.merged(value)? {
-                    put(&mut map, &mut known, entry, false);
+                for entry in self.merge_key_entries(value)? {
+                    insert_entry(&mut map, &mut known, entry, false);
                 }
                 continue;
             }
             let entry = Entry { key: name, at: key.at, value };
-            put(&mut map, &mut known, entry, true);
+            insert_entry(&mut map, &mut known, entry, true);
         }
         Ok(map)
     }
 
     /// Returns the entries that a `<<` merge key adds. In a list of maps, earlier maps take
     /// precedence.
-    fn merged(&self, value: Node) -> Result<Vec<Entry>, Unreadable> {
+    fn merge_key_entries(&self, value: Node) -> Result<Vec<Entry>, Unreadable> {
         let at = value.at;
         let maps = match value.data {
             Data::List(items) => items,
@@ -514,7 +514,7 @@ impl<'a> Reader<'a> {
 
 /// Inserts an entry, replacing any with the same key. If both were written explicitly (`stated`),
 /// records the old one as overridden.
-fn put(map: &mut Map, known: &mut HashMap<String, usize>, entry: Entry, stated: bool) {
+fn insert_entry(map: &mut Map, known: &mut HashMap<String, usize>, entry: Entry, stated: bool) {
     match known.get(&entry.key) {
         Some(&index) => {
             let by = entry.at;
@@ -559,7 +559,7 @@ pub(super) fn plain(text: &str) -> Data {
 }
 
 /// Converts a parser error, and adds a hint for common copy-and-paste mistakes.
-fn refused(source: &Source, error: &granit_parser::ScanError) -> Unreadable {
+fn syntax_error(source: &Source, error: &granit_parser::ScanError) -> Unreadable {
     let offset = error.marker().byte_offset().unwrap_or(source.text.len());
     let excerpt = source.excerpt(offset, offset);
     let indentation = &excerpt.text[..excerpt.text.len() - excerpt.text.trim_start().len()];
@@ -572,7 +572,7 @@ fn refused(source: &Source, error: &granit_parser::ScanError) -> Unreadable {
             "remove the lines with ```, which belong to the page that it was copied from"
                 .to_owned(),
         );
-    } else if let Some((line, odd)) = odd_space(source, excerpt.line) {
+    } else if let Some((line, odd)) = find_non_ascii_space(source, excerpt.line) {
         refused.hint = Some(format!(
             "line {line} has the character U+{:04X} where a space belongs",
             u32::from(odd)
@@ -583,7 +583,7 @@ fn refused(source: &Source, error: &granit_parser::ScanError) -> Unreadable {
 
 /// Finds non-ASCII whitespace in `line` or the line before it, whose value would then continue into
 /// `line`.
-fn odd_space(source: &Source, line: usize) -> Option<(usize, char)> {
+fn find_non_ascii_space(source: &Source, line: usize) -> Option<(usize, char)> {
     let lines = source.text.lines().enumerate().map(|(index, text)| (index + 1, text));
     let near = lines.skip(line.saturating_sub(2)).take(2);
     near.into_iter().find_map(|(number, text)| {
@@ -605,7 +605,7 @@ mod tests {
 
     fn json(texts: &[&str]) -> Value {
         let root = Data::Map(read(texts).unwrap().root);
-        Node { at: Spot::default(), data: root }.json()
+        Node { at: Span::default(), data: root }.json()
     }
 
     /// Returns the file index, line and column of a key.
@@ -616,7 +616,7 @@ mod tests {
     }
 
     #[test]
-    fn values_have_places() {
+    fn values_keep_their_locations() {
         let values = read(&["a:\n  b: 1\n  c: [x, {d: yes}]\n"]).unwrap();
         assert_eq!(place(&values, "a"), (0, 1, 1));
         assert_eq!(place(&values, "a.c"), (0, 3, 3));
@@ -627,7 +627,7 @@ mod tests {
     }
 
     #[test]
-    fn of_a_repeated_key_the_last_counts_whole() {
+    fn last_duplicate_key_replaces_earlier_ones() {
         let values = read(&["a: {b: 1}\nc: 1\na: {d: 2}\n"]).unwrap();
         assert_eq!(place(&values, "a.d"), (0, 3, 5));
         assert!(values.get("a.b").is_none());
@@ -636,7 +636,7 @@ mod tests {
     }
 
     #[test]
-    fn of_several_documents_the_first_counts() {
+    fn only_the_first_document_is_read() {
         let values = read(&["---\na: 1\n---\nb: [\n"]).unwrap();
         assert_eq!(json(&["---\na: 1\n---\nb: 2\n"]), serde_json::json!({"a": 1}));
         assert_eq!(values.unread[0].0, "b");
@@ -653,7 +653,7 @@ mod tests {
     }
 
     #[test]
-    fn aliases_and_merges_stand_where_they_are_used() {
+    fn aliased_values_are_located_at_the_alias() {
         let text = "x-a: &a {b: 1, c: 2}\nd: *a\ne:\n  <<: *a\n  c: 3\n";
         assert_eq!(
             json(&[text]),
@@ -667,14 +667,14 @@ mod tests {
     }
 
     #[test]
-    fn what_was_pasted_wrongly_is_told() {
+    fn hints_at_copy_and_paste_mistakes() {
         let hint = |text: &str| read(&[text]).unwrap_err().hint.unwrap_or_default();
         assert!(hint("a:\n  b:\u{a0}3\n  c: 1\n").starts_with("line 2 has the character U+00A0"));
         assert!(hint("```yaml\na: 1\n```\n").starts_with("remove the lines"));
     }
 
     #[test]
-    fn what_helm_refuses_is_refused_with_its_place() {
+    fn rejects_invalid_input_with_its_location() {
         for (text, says) in [
             ("a:\n\tb: 1\n", "line 2"),
             ("- a\n", "this is a list"),
@@ -694,7 +694,7 @@ mod tests {
     }
 
     #[test]
-    fn aliases_cannot_fill_the_memory() {
+    fn alias_expansion_and_depth_are_bounded() {
         let mut text = "a0: &a0 [1, 1, 1, 1, 1, 1, 1, 1, 1, 1]\n".to_owned();
         for level in 1..9 {
             let before = format!("*a{}", level - 1);

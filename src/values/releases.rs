@@ -2,18 +2,18 @@
 
 use std::sync::Arc;
 
-use super::chart::{Of, Release, of_operator};
-use super::gitops::{Held, held};
+use super::chart::{Of, Release, extract_operator_values};
+use super::gitops::{DeclaredRelease, declared_releases};
 use super::readable;
-use super::reader::{Documents, Map, Values, documents, map_of};
-use super::source::{Source, Spot, Unreadable};
+use super::reader::{Documents, Map, Values, documents, root_map};
+use super::source::{Source, Span, Unreadable};
 
 /// The contents of one input file.
 enum Layer {
     /// Plain values, with the first key of a second document, if any.
-    Values(Map, Option<(String, Spot)>),
+    Values(Map, Option<(String, Span)>),
     /// Manifests that declare GPUStack releases.
-    Releases(Vec<Held>),
+    Releases(Vec<DeclaredRelease>),
     /// Manifests that declare no GPUStack release.
     Objects(Map),
 }
@@ -30,7 +30,7 @@ pub fn releases(sources: Vec<Source>, known: &Release) -> Result<Vec<Values>, Un
     let mut layers = Vec::new();
     for (file, source) in sources.iter().enumerate() {
         let raw = |error| {
-            let raw = readable::raw(source).filter(|raw| raw.breaks);
+            let raw = readable::detect_unrendered(source).filter(|raw| raw.breaks);
             raw.map_or(error, |raw| raw.unreadable(source, None))
         };
         let read = documents(source, file).map_err(raw)?;
@@ -57,26 +57,26 @@ pub fn releases(sources: Vec<Source>, known: &Release) -> Result<Vec<Values>, Un
             values.add(layer, name);
         }
         let root = std::mem::take(&mut values.root);
-        values.root = of_operator(root, &mut values.release);
-        readable::known(&values)?;
+        values.root = extract_operator_values(root, &mut values.release);
+        readable::check_no_placeholders(&values)?;
         Ok(values)
     };
     names.into_iter().map(one).collect()
 }
 
 fn layer(source: &Source, read: Documents) -> Result<Layer, Unreadable> {
-    let Some(found) = held(source, &read)? else {
-        let root = map_of(source, read.roots.into_iter().next())?;
+    let Some(found) = declared_releases(source, &read)? else {
+        let root = root_map(source, read.roots.into_iter().next())?;
         return Ok(Layer::Values(root, read.unread));
     };
     if let Some(error) = read.broken {
         return Err(error);
     }
-    let ours: Vec<Held> = found.into_iter().filter(|held| held.of.is_some()).collect();
+    let ours: Vec<DeclaredRelease> = found.into_iter().filter(|held| held.of.is_some()).collect();
     if !ours.is_empty() {
         return Ok(Layer::Releases(ours));
     }
-    Ok(Layer::Objects(map_of(source, read.roots.into_iter().next())?))
+    Ok(Layer::Objects(root_map(source, read.roots.into_iter().next())?))
 }
 
 impl Values {

@@ -7,7 +7,7 @@ use crate::text::excerpt::Excerpt;
 
 /// A byte range in the decoded text of an input file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Spot {
+pub struct Span {
     /// The index of the file, in Helm's merge order.
     pub file: usize,
     /// The start offset.
@@ -122,7 +122,7 @@ impl Source {
     }
 
     /// Returns the source text of a span.
-    pub fn slice(&self, spot: Spot) -> &str {
+    pub fn slice(&self, spot: Span) -> &str {
         self.text.get(spot.start..spot.end).unwrap_or_default()
     }
 
@@ -171,7 +171,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_encoding_that_helm_reads_is_written_back_as_it_was() {
+    fn every_supported_encoding_round_trips() {
         let text = "a: ä\r\nb: 1\r\n";
         for bytes in [
             text.as_bytes().to_vec(),
@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_text_is_told_with_its_place() {
+    fn invalid_bytes_are_reported_with_their_location() {
         let error = Source::decode("a.yaml", b"a: 1\nb: gr\xfcn\n").unwrap_err();
         assert!(
             error.to_string().starts_with("cannot read a.yaml, line 2, column 6: the byte 0xfc"),
@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn places_count_characters() {
+    fn columns_count_characters() {
         let source = Source::text("a", "x: 1\r\nää: 2\rz: 3\n");
         let place = |offset| {
             let excerpt = source.excerpt(offset, offset + 1);

@@ -1,14 +1,14 @@
 //! Parses YAML that is embedded as a string in another file, and maps its locations to that file.
 
 use super::reader::{Documents, Entry, Node, documents};
-use super::source::{Source, Spot, Unreadable};
+use super::source::{Source, Span, Unreadable};
 
 /// A mapping from the lines of an embedded string to their offsets in the file.
-struct Lines {
+struct LineMap {
     /// The start offset of each line, in the string and in the file.
     starts: Vec<(usize, usize)>,
     /// The span of the whole string in the file.
-    whole: Spot,
+    whole: Span,
 }
 
 /// Parses an entry's string value as YAML.
@@ -23,25 +23,26 @@ pub fn read(
     source: &Source,
     entry: &Entry,
     text: &str,
-) -> Result<(Documents, Option<Spot>), Unreadable> {
-    let lines = Lines::of(source, entry, text);
+) -> Result<(Documents, Option<Span>), Unreadable> {
+    let lines = LineMap::of(source, entry, text);
     let inner = Source::text(&source.name, text);
-    let place = |spot: Spot| lines.spot(spot);
-    let read = documents(&inner, entry.at.file).map_err(|error| lines.told(source, error))?;
+    let place = |spot: Span| lines.file_span(spot);
+    let read =
+        documents(&inner, entry.at.file).map_err(|error| lines.relocate_error(source, error))?;
     let solid = lines.starts.is_empty().then_some(lines.whole);
     let read = Documents {
-        roots: read.roots.into_iter().map(|root: Node| root.placed(&place)).collect(),
+        roots: read.roots.into_iter().map(|root: Node| root.map_spans(&place)).collect(),
         unread: read.unread.map(|(key, at)| (key, place(at))),
         anchors: read.anchors.into_iter().map(place).collect(),
-        broken: read.broken.map(|error| lines.told(source, error)),
+        broken: read.broken.map(|error| lines.relocate_error(source, error)),
     };
     Ok((read, solid))
 }
 
-impl Lines {
+impl LineMap {
     fn of(source: &Source, entry: &Entry, text: &str) -> Self {
         let whole = entry.value.at;
-        let starts = block(source, entry, text)
+        let starts = block_scalar_lines(source, entry, text)
             .or_else(|| {
                 let offset = source.slice(whole).find(text).filter(|_| !text.contains('\n'))?;
                 Some(vec![(0, whole.start + offset)])
@@ -51,9 +52,9 @@ impl Lines {
     }
 
     /// Maps a span in the string to the file.
-    fn spot(&self, at: Spot) -> Spot {
+    fn file_span(&self, at: Span) -> Span {
         match (self.offset(at.start), self.offset(at.end)) {
-            (Some(start), Some(end)) => Spot { start, end, ..self.whole },
+            (Some(start), Some(end)) => Span { start, end, ..self.whole },
             _ => self.whole,
         }
     }
@@ -65,7 +66,7 @@ impl Lines {
     }
 
     /// Maps an error's location in the string to the file.
-    fn told(&self, source: &Source, error: Unreadable) -> Unreadable {
+    fn relocate_error(&self, source: &Source, error: Unreadable) -> Unreadable {
         let Some(place) = &error.place else { return error };
         let offset = self
             .starts
@@ -77,7 +78,7 @@ impl Lines {
 
 /// Returns the line offsets of a literal block scalar, whose lines follow its key unchanged except
 /// for indentation. Returns `None` for other styles.
-fn block(source: &Source, entry: &Entry, text: &str) -> Option<Vec<(usize, usize)>> {
+fn block_scalar_lines(source: &Source, entry: &Entry, text: &str) -> Option<Vec<(usize, usize)>> {
     let mut there = entry.at.end + source.text.get(entry.at.end..)?.find('\n')? + 1;
     let mut here = 0;
     let mut starts = Vec::new();

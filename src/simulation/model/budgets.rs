@@ -64,19 +64,19 @@ impl<'p, 'a> Budgets<'p, 'a> {
         }
     }
 
-    fn under(&self, select: &dyn Fn(&Pod) -> bool) -> Vec<CandidateId> {
+    fn candidates_matching(&self, select: &dyn Fn(&Pod) -> bool) -> Vec<CandidateId> {
         self.evicted
             .candidates
             .ids_where(|candidate| self.evicted.leaves(candidate) && select(candidate.pod))
     }
 
     fn add_budget(&mut self, budget: &'a PodDisruptionBudget) {
-        let candidates = self.under(&|pod| eviction::selects(budget, pod));
+        let candidates = self.candidates_matching(&|pod| eviction::selects(budget, pod));
         if candidates.is_empty() {
             return;
         }
         let status = &budget.status;
-        let (pods, shared) = self.evicted.before.under(budget);
+        let (pods, shared) = self.evicted.before.pods_selected_by(budget);
         let pods: Vec<&Pod> = pods.iter().map(|pod| self.evicted.before.pod(*pod)).collect();
         let guard = operators::of_budget_over(self.evicted.snapshot, budget, &pods);
         let mut entry = Budget {
@@ -115,12 +115,12 @@ impl<'p, 'a> Budgets<'p, 'a> {
                 entry.neglected = status.observed_generation > 0
                     && shared
                     && !ALL_BUDGETS_KEPT_UP.holds(self.evicted.snapshot);
-                self.note_others(&mut entry, &pods);
+                self.record_other_pods(&mut entry, &pods);
             }
             Err(missing) => entry.fixed = Some(missing),
         }
         if entry.fixed.is_none() {
-            entry.fixed = self.uncomputable(&entry);
+            entry.fixed = self.missing_for_status(&entry);
         }
         if let Some(missing) = &entry.fixed {
             let meta = &budget.metadata;
@@ -131,9 +131,9 @@ impl<'p, 'a> Budgets<'p, 'a> {
     }
 
     /// Records the selected pods that are not part of the simulation.
-    fn note_others(&self, entry: &mut Budget<'a>, pods: &[&'a Pod]) {
+    fn record_other_pods(&self, entry: &mut Budget<'a>, pods: &[&'a Pod]) {
         for pod in pods {
-            let leaves = self.evicted.leaving(pod).is_some();
+            let leaves = self.evicted.removable_candidate(pod).is_some();
             if leaves || self.owners.waiting.iter().any(|waiting| std::ptr::eq(waiting.pod, *pod)) {
                 continue;
             }
@@ -145,7 +145,7 @@ impl<'p, 'a> Budgets<'p, 'a> {
     }
 
     /// Returns the unread data that prevents recomputing the PDB's status, if any.
-    fn uncomputable(&self, entry: &Budget<'a>) -> Option<NotRead> {
+    fn missing_for_status(&self, entry: &Budget<'a>) -> Option<NotRead> {
         let candidates =
             entry.candidates.iter().map(|candidate| self.evicted.candidates[*candidate].pod);
         let waiting = self.owners.waiting.iter().map(|waiting| waiting.pod);
@@ -161,9 +161,9 @@ impl<'p, 'a> Budgets<'p, 'a> {
             return;
         }
         let mut groups: BTreeMap<Option<WorkloadId>, Vec<CandidateId>> = BTreeMap::new();
-        for index in self
-            .under(&|pod| pod.metadata.namespace == namespace && !eviction::ignores_budgets(pod))
-        {
+        for index in self.candidates_matching(&|pod| {
+            pod.metadata.namespace == namespace && !eviction::ignores_budgets(pod)
+        }) {
             let controller = self.owners.owned[index].map(|id| &self.owners.controllers[id]);
             groups.entry(controller.map(|controller| controller.workload)).or_default().push(index);
         }

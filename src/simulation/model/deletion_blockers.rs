@@ -7,7 +7,7 @@ use crate::document::gap::{Class, Gap};
 use crate::gpustack::tenants::{self, Release, Sweep};
 use crate::kubernetes::workloads::{Owner, job};
 
-use super::{Admission, Alive, ApiCall, Candidate, Evicted, Gaps, OUT_OF_SERVICE, Owners};
+use super::{Admission, ApiCall, Candidate, ComponentPods, Evicted, Gaps, OUT_OF_SERVICE, Owners};
 
 /// A condition that must clear before an evicted pod disappears.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,8 +53,8 @@ impl DeletionBlocker {
 #[derive(Default)]
 pub(super) struct Held {
     pub blockers: Vec<Vec<DeletionBlocker>>,
-    pub kueue: Alive,
-    pub worker: Alive,
+    pub kueue: ComponentPods,
+    pub worker: ComponentPods,
     pub gaps: Gaps,
 }
 
@@ -66,11 +66,12 @@ impl Held {
     ) -> Self {
         let mut held = Self::default();
         let pods = evicted.candidates.iter().zip(&admission.removals);
-        held.blockers = pods.map(|(pod, removal)| held.by(evicted, pod, &removal.end)).collect();
+        held.blockers =
+            pods.map(|(pod, removal)| held.blockers_for(evicted, pod, &removal.end)).collect();
         // Finding these components scans every pod, so only do it when they matter.
         if held.blockers.iter().flatten().any(|by| matches!(by, DeletionBlocker::Kueue { .. })) {
-            held.kueue = alive(evicted, owners, &is_kueue);
-            held.worker = alive(evicted, owners, &is_worker);
+            held.kueue = component_pods(evicted, owners, &is_kueue);
+            held.worker = component_pods(evicted, owners, &is_worker);
             if let Err(missing) = evicted.snapshot.pods.all() {
                 let what = "whether Kueue and the worker run off the drained nodes";
                 held.gaps.insert(Gap::unread(what, &missing).of(Class::Calls));
@@ -80,7 +81,7 @@ impl Held {
     }
 
     /// Returns what blocks a pod's deletion after its eviction is accepted.
-    fn by(
+    fn blockers_for(
         &mut self,
         evicted: &Evicted<'_>,
         candidate: &Candidate<'_>,
@@ -114,8 +115,9 @@ impl Held {
         }
         let release = tenants::tenant(pod).map(|tenant| tenant.release);
         let finalizers = pod.metadata.finalizers.iter();
-        deletion_blockers
-            .extend(finalizers.map(|finalizer| blocker(finalizer, &candidate.owner, release)));
+        deletion_blockers.extend(
+            finalizers.map(|finalizer| classify_finalizer(finalizer, &candidate.owner, release)),
+        );
         // Added last, because any other blocker is a more specific explanation.
         if evicted.is_overdue(pod) && pod.metadata.finalizers.is_empty() && node.ready() {
             deletion_blockers.push(DeletionBlocker::Overdue);
@@ -126,7 +128,11 @@ impl Held {
 }
 
 /// Classifies a pod's finalizer by the controller that removes it.
-fn blocker(finalizer: &str, owner: &Owner<'_>, release: Option<Release>) -> DeletionBlocker {
+fn classify_finalizer(
+    finalizer: &str,
+    owner: &Owner<'_>,
+    release: Option<Release>,
+) -> DeletionBlocker {
     match finalizer {
         job::TRACKING_FINALIZER if matches!(owner, Owner::Gone(_)) => {
             DeletionBlocker::Nobody(finalizer.to_owned())
@@ -149,13 +155,17 @@ fn blocker(finalizer: &str, owner: &Owner<'_>, release: Option<Release>) -> Dele
 }
 
 /// Collects the running pods, and the controllers, of the component whose labels match `is`.
-fn alive(evicted: &Evicted<'_>, owners: &Owners<'_, '_>, is: &dyn Fn(&StringMap) -> bool) -> Alive {
-    let mut alive = Alive {
+fn component_pods(
+    evicted: &Evicted<'_>,
+    owners: &Owners<'_, '_>,
+    is: &dyn Fn(&StringMap) -> bool,
+) -> ComponentPods {
+    let mut alive = ComponentPods {
         controllers: owners.controllers.ids_where(|controller| {
             controller.template.is_some_and(|template| is(template.labels))
         }),
         unsure: evicted.snapshot.pods.all().is_err(),
-        ..Alive::default()
+        ..ComponentPods::default()
     };
     // A component starts its controllers only once it is Ready. If none of its pods is Ready now,
     // assume that none will be.
@@ -168,7 +178,7 @@ fn alive(evicted: &Evicted<'_>, owners: &Owners<'_, '_>, is: &dyn Fn(&StringMap)
         .collect();
     if running.iter().any(|pod| pod.ready()) {
         for pod in running {
-            match evicted.leaving(pod) {
+            match evicted.removable_candidate(pod) {
                 Some(candidate) => alive.candidates.push(candidate),
                 None => alive.others += 1,
             }

@@ -76,9 +76,10 @@ impl<'a> Evicted<'a> {
                 gaps.insert(Gap::unread(format!("the pods on {name}"), &missing).decisive());
             }
             for pod in snapshot.pods.places_on(name) {
-                let (filtered, gap) = filtered(snapshot, before.pod(pod), flags, &assume);
+                let (filtered, gap) =
+                    apply_drain_filters(snapshot, before.pod(pod), flags, &assume);
                 gaps.extend(gap);
-                let found = victim(snapshot, pod, *node);
+                let found = victim_candidate(snapshot, pod, *node);
                 candidates.add(Candidate { turn, filtered, victim: false, ..found });
             }
         }
@@ -87,7 +88,7 @@ impl<'a> Evicted<'a> {
                 && let Some(node) = before.pod(pod).node().and_then(|node| placement.index(node))
                 && !nodes.contains(&node)
             {
-                candidates.add(victim(snapshot, pod, node));
+                candidates.add(victim_candidate(snapshot, pod, node));
             }
         }
         let (before, flags) = (before.clone(), flags.clone());
@@ -95,7 +96,7 @@ impl<'a> Evicted<'a> {
     }
 
     /// Returns the pod's candidate id if the pod may be evicted or preempted.
-    pub(super) fn leaving(&self, pod: &Pod) -> Option<CandidateId> {
+    pub(super) fn removable_candidate(&self, pod: &Pod) -> Option<CandidateId> {
         self.candidate_of(pod).filter(|candidate| self.leaves(&self.candidates[*candidate]))
     }
 
@@ -166,7 +167,7 @@ impl<'a> Evicted<'a> {
 
 /// Applies kubectl's drain filters to a pod. If the result is unknown, returns the assumed result
 /// and a gap.
-fn filtered(
+fn apply_drain_filters(
     snapshot: &Snapshot,
     pod: &Pod,
     flags: &DrainFlags,
@@ -192,7 +193,7 @@ fn filtered(
 }
 
 /// Builds the candidate for a pod that only preemption can remove.
-fn victim(snapshot: &Snapshot, index: PodId, node: NodeId) -> Candidate<'_> {
+fn victim_candidate(snapshot: &Snapshot, index: PodId, node: NodeId) -> Candidate<'_> {
     let pod = snapshot.pods.at(index);
     Candidate {
         pod,

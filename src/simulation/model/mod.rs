@@ -113,7 +113,7 @@ pub struct Controller<'a> {
 
 impl Controller<'_> {
     /// Marks it as unknown whether a replacement is created, with the reason.
-    fn leave_open(&mut self, why: String) {
+    fn mark_unknown(&mut self, why: String) {
         (self.unknown, self.why_none) = (true, Some(why));
     }
 
@@ -231,7 +231,7 @@ pub struct Hook<'a> {
 
 /// The running pods of one component, across all nodes.
 #[derive(Clone, Debug, Default)]
-pub struct Alive {
+pub struct ComponentPods {
     /// The number of running pods that are not candidates.
     pub others: usize,
     pub candidates: Vec<CandidateId>,
@@ -251,7 +251,7 @@ pub struct Waiting<'a> {
 
 /// A ResourceQuota that applies to replacements.
 #[derive(Clone, Debug)]
-pub struct Rationed<'a> {
+pub struct AppliedQuota<'a> {
     pub quota: Quota<'a>,
     /// The controllers whose replacements count against the quota.
     pub controllers: Vec<ControllerId>,
@@ -274,7 +274,7 @@ pub struct Model<'a> {
     /// The PDBs that select candidates.
     pub budgets: List<BudgetId, Budget<'a>>,
     /// The quotas that apply to replacements.
-    pub quotas: Vec<Rationed<'a>>,
+    pub quotas: Vec<AppliedQuota<'a>>,
     /// The backends of webhooks, aggregated APIs and Services.
     pub backends: List<BackendId, Backend<'a>>,
     pub hooks: List<WebhookId, Hook<'a>>,
@@ -287,9 +287,9 @@ pub struct Model<'a> {
     /// Ordinary Services that have an evicted pod as an endpoint.
     pub plain_services: Vec<BackendId>,
     /// Kueue's controller pods.
-    pub kueue: Alive,
+    pub kueue: ComponentPods,
     /// The GPUStack worker's pods.
-    pub worker: Alive,
+    pub worker: ComponentPods,
     /// Pods that were already waiting for a node before the drain.
     pub waiting: List<WaitingId, Waiting<'a>>,
     /// A placeholder name for each candidate's replacement.
@@ -402,7 +402,7 @@ impl<'a> Model<'a> {
 
     /// Returns whether the node has more pods to remove than kubectl's request burst, so that
     /// seconds pass between the first and the last request.
-    pub fn throttled(&self, turn: usize) -> bool {
+    pub fn is_throttled(&self, turn: usize) -> bool {
         let of_node = self.candidates.iter().filter(|candidate| candidate.turn == turn);
         of_node.filter(|candidate| self.removed(candidate)).count() > drain::BURST
     }
@@ -416,7 +416,7 @@ impl<'a> Model<'a> {
     /// Returns whether the result depends on how long the last pods of a webhook or controller keep
     /// working while they terminate. This can affect creating and binding replacements, and
     /// deleting evicted pods.
-    pub fn last_backends_make_way(&self) -> bool {
+    pub fn depends_on_termination_grace(&self) -> bool {
         let ends = self.candidates.iter().map(|candidate| &candidate.removal.end);
         let starts = self.controllers.iter().map(|controller| &controller.start);
         let mut calls = starts.flat_map(|start| [&start.creation, &start.binding]).chain(ends);
@@ -427,15 +427,15 @@ impl<'a> Model<'a> {
     /// Returns whether removing the pod's finalizer races with the eviction of a component that the
     /// removal needs.
     fn finalizer_races(&self, candidate: &Candidate<'_>) -> bool {
-        let drained = |alive: &Alive| alive.others == 0 && !alive.candidates.is_empty();
+        let drained = |alive: &ComponentPods| alive.others == 0 && !alive.candidates.is_empty();
         let webhook = self.loses_webhook(&candidate.removal.update);
         candidate.deletion_blockers.iter().any(|blocker| match blocker {
             DeletionBlocker::Kueue { worker: false } => webhook || drained(&self.kueue),
             DeletionBlocker::Kueue { worker: true } => {
                 (webhook || drained(&self.kueue) || drained(&self.worker))
-                    && self.throttled(candidate.turn)
+                    && self.is_throttled(candidate.turn)
             }
-            DeletionBlocker::JobTracking => webhook && self.throttled(candidate.turn),
+            DeletionBlocker::JobTracking => webhook && self.is_throttled(candidate.turn),
             DeletionBlocker::Deletion
             | DeletionBlocker::Nobody(_)
             | DeletionBlocker::Unfamiliar(_)
@@ -456,7 +456,7 @@ impl<'a> Model<'a> {
     }
 
     /// Recomputes a PDB's status from the pods that it selects.
-    pub(super) fn computed(&self, budget: &Budget<'a>, pods: &[Counted<'a>]) -> Allowance {
+    pub(super) fn compute_allowance(&self, budget: &Budget<'a>, pods: &[Counted<'a>]) -> Allowance {
         let mut now = Allowance { stale: false, ..budget.first };
         match disruption::status(self.snapshot, budget.budget, pods) {
             Ok(status) => {

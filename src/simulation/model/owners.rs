@@ -81,7 +81,7 @@ impl<'p, 'a> Owners<'p, 'a> {
             self.gaps.insert(Gap::unread(what, &missing).of(Class::Nodes));
         }
         if !self.evicted.candidates[index].victim {
-            self.note_volumes(&controller);
+            self.record_volume_gaps(&controller);
         }
         self.controllers.add(controller)
     }
@@ -120,7 +120,7 @@ impl<'p, 'a> Owners<'p, 'a> {
             self.owned[index] = Some(controller);
             self.controllers[controller].members.push(index);
             self.workloads[workload].members.push(index);
-            self.note_owner(index);
+            self.record_owner_gap(index);
         }
     }
 
@@ -143,7 +143,7 @@ impl<'p, 'a> Owners<'p, 'a> {
 
     /// Records gaps for claims whose data may be local to the node, and for inline CSI volumes
     /// whose driver may be missing on other nodes.
-    fn note_volumes(&mut self, controller: &Controller<'_>) {
+    fn record_volume_gaps(&mut self, controller: &Controller<'_>) {
         let Some(template) = controller.template else { return };
         if let Err(missing) = self.evicted.snapshot.csi_nodes.all()
             && let Some(volume) =
@@ -174,7 +174,7 @@ impl<'p, 'a> Owners<'p, 'a> {
     }
 
     /// Records a gap if the candidate's controller was not read or its behavior is unknown.
-    fn note_owner(&mut self, index: CandidateId) {
+    fn record_owner_gap(&mut self, index: CandidateId) {
         let (Candidate { pod, owner, .. }, controller) =
             (&self.evicted.candidates[index], self.owned[index]);
         let name = format!("{}/{}", pod.metadata.namespace, pod.metadata.name);
@@ -251,11 +251,13 @@ impl<'p, 'a> Owners<'p, 'a> {
             becomes_ready: pod.ready(),
             never_ready: template.and_then(|template| {
                 readiness::gate_without_setter(self.evicted.snapshot, template.spec)
-                    .or_else(|| self.unconfigurable(workload, pod))
+                    .or_else(|| self.sibling_config_error(workload, pod))
                     .or_else(|| failing.clone().filter(|_| !assumed))
             }),
             untried: assumed && failing.is_some()
-                || self.made_like_next(owner, pod).is_some_and(|made_so| made_so.is_empty()),
+                || self
+                    .pods_with_next_template(owner, pod)
+                    .is_some_and(|made_so| made_so.is_empty()),
             ports: template.map(|template| host_ports::bound(template.spec)).unwrap_or_default(),
             obstacles: template
                 .map(|template| {
@@ -266,7 +268,9 @@ impl<'p, 'a> Owners<'p, 'a> {
                     )
                 })
                 .unwrap_or_default(),
-            single_node: template.map(|template| self.single_node(&template)).unwrap_or_default(),
+            single_node: template
+                .map(|template| self.single_node_claims(&template))
+                .unwrap_or_default(),
             start: Start::default(),
             pinned: template.and_then(|template| {
                 template.spec.node_name.as_deref().filter(|name| !name.is_empty())
@@ -295,7 +299,7 @@ impl<'p, 'a> Owners<'p, 'a> {
             }
             Owner::Job(owner) => match (job::foreign(owner), job::idle(owner)) {
                 (Some(manager), _) => {
-                    controller.leave_open(format!(
+                    controller.mark_unknown(format!(
                         "{manager} runs this Job, and what that does is not known"
                     ));
                 }
@@ -316,7 +320,7 @@ impl<'p, 'a> Owners<'p, 'a> {
                     Some(format!("{} {} no longer exists", reference.kind, reference.name))
             }
             Owner::Unknown(reference, missing) => {
-                controller.leave_open(format!(
+                controller.mark_unknown(format!(
                     "whether {} {} recreates it: {missing}",
                     reference.kind, reference.name
                 ));
@@ -332,7 +336,7 @@ impl<'p, 'a> Owners<'p, 'a> {
                             Some("the worker recreates it on this node".to_owned())
                     }
                     Recreation::NotKnown => {
-                        controller.leave_open(format!(
+                        controller.mark_unknown(format!(
                             "what {} {} does is not known",
                             reference.kind, reference.name
                         ));
@@ -343,10 +347,10 @@ impl<'p, 'a> Owners<'p, 'a> {
                         controller.when = Some(When::AfterGone)
                     }
                     Some(info) if info.operator().is_some() => {
-                        controller.leave_open(info.does());
+                        controller.mark_unknown(info.does());
                     }
                     _ => {
-                        controller.leave_open(format!(
+                        controller.mark_unknown(format!(
                             "what {} {} does when it loses a pod is not known",
                             reference.kind, reference.name
                         ));
@@ -358,7 +362,7 @@ impl<'p, 'a> Owners<'p, 'a> {
 
     /// Returns why new pods of this pod's template cannot start, if an unready sibling shows a
     /// configuration error.
-    fn unconfigurable(&self, workload: WorkloadId, pod: &Pod) -> Option<NeverReady> {
+    fn sibling_config_error(&self, workload: WorkloadId, pod: &Pod) -> Option<NeverReady> {
         let before = &self.evicted.before;
         let made = before.of_workload(&self.workloads[workload].key);
         let unready = made.iter().flat_map(|made| &made.pods).filter(|member| !member.ready);
@@ -369,7 +373,7 @@ impl<'p, 'a> Owners<'p, 'a> {
     /// Returns why a StatefulSet's next pod will not become Ready during a stalled rollout, where
     /// pods of the same template have started but none is Ready.
     fn failing_rollout(&self, owner: &Owner<'_>, pod: &Pod) -> Option<NeverReady> {
-        let made_so = self.made_like_next(owner, pod)?;
+        let made_so = self.pods_with_next_template(owner, pod)?;
         let started = made_so.iter().filter(|pod| pod.node().is_some() && !pod.starting());
         let unready = started.clone().find(|pod| !pod.ready())?;
         (!started.clone().any(|pod| pod.ready())).then(|| NeverReady {
@@ -381,7 +385,7 @@ impl<'p, 'a> Owners<'p, 'a> {
 
     /// Returns the pods that have the same template as this pod's replacement, or `None` unless the
     /// owner is a StatefulSet in a rollout.
-    fn made_like_next(&self, owner: &Owner<'_>, pod: &Pod) -> Option<Vec<&'a Pod>> {
+    fn pods_with_next_template(&self, owner: &Owner<'_>, pod: &Pod) -> Option<Vec<&'a Pod>> {
         let Owner::StatefulSet(set) = owner else { return None };
         if !stateful_set::rolls(set) {
             return None;
@@ -397,7 +401,7 @@ impl<'p, 'a> Owners<'p, 'a> {
 
     /// Returns the template's claims that attach to one node at a time, each with whether that is
     /// certain.
-    fn single_node(&self, template: &Incoming<'a>) -> Vec<(&'a str, bool)> {
+    fn single_node_claims(&self, template: &Incoming<'a>) -> Vec<(&'a str, bool)> {
         let claims = template
             .spec
             .volumes

@@ -73,7 +73,7 @@ impl PodTemplates {
                 as_admitted(snapshot, pod, template, (shown, origin))
             };
             let owner = workloads::owner(snapshot, pod);
-            let (shown, origin) = shown(snapshot, &owner, pod);
+            let (shown, origin) = admission_evidence(snapshot, &owner, pod);
             match &owner {
                 Owner::Bare if models::returns(snapshot, pod) => {
                     let (labels, spec) = models::template(pod);
@@ -162,29 +162,33 @@ fn as_admitted(
 /// Returns a pod that shows how admission changes the replacement's template, and how reliable that
 /// evidence is. This is the pod itself or, if a rollout has not reached it yet, a sibling that was
 /// created from that template.
-fn shown<'a>(snapshot: &'a Snapshot, owner: &Owner<'_>, pod: &'a Pod) -> (&'a Pod, Origin) {
+fn admission_evidence<'a>(
+    snapshot: &'a Snapshot,
+    owner: &Owner<'_>,
+    pod: &'a Pod,
+) -> (&'a Pod, Origin) {
     match owner {
         Owner::StatefulSet(set) => {
             let made = stateful_set::made_again(snapshot, set, pod);
             if stateful_set::shows(set, made, pod) {
-                return (pod, origin(pod));
+                return (pod, spec_origin(pod));
             }
             let mut siblings = snapshot.pods.seen_in(&pod.metadata.namespace).iter();
             let sibling = siblings.find(|other| {
                 other.metadata.controller() == pod.metadata.controller()
                     && stateful_set::shows(set, made, other)
             });
-            sibling.map_or((pod, Origin::Unsure), |sibling| (sibling, origin(sibling)))
+            sibling.map_or((pod, Origin::Unsure), |sibling| (sibling, spec_origin(sibling)))
         }
         // The template of a ReplicaSet without a Deployment may have been edited in place.
         Owner::ReplicaSet { deployment: None, .. } => (pod, Origin::Unsure),
-        _ => (pod, origin(pod)),
+        _ => (pod, spec_origin(pod)),
     }
 }
 
 /// Returns whether the pod's spec is still as admitted. After generation 1 it has changed, or may
 /// have (`pkg/registry/core/pod/strategy.go`).
-fn origin(pod: &Pod) -> Origin {
+fn spec_origin(pod: &Pod) -> Origin {
     if pod.metadata.generation == 1 { Origin::Admission } else { Origin::Unsure }
 }
 
@@ -192,7 +196,9 @@ fn origin(pod: &Pod) -> Origin {
 pub fn next_spec(snapshot: &Snapshot, pod: &Pod) -> PodSpec {
     let owner = workloads::owner(snapshot, pod);
     match owner.template() {
-        Some(template) => as_admitted(snapshot, pod, &template.spec, shown(snapshot, &owner, pod)),
+        Some(template) => {
+            as_admitted(snapshot, pod, &template.spec, admission_evidence(snapshot, &owner, pod))
+        }
         None => (*pod.spec).clone(),
     }
 }

@@ -11,7 +11,9 @@ use crate::kubernetes::scheduling::Incoming;
 use crate::kubernetes::workloads::Owner;
 
 use super::super::ids::{CandidateId, ControllerId, WebhookId};
-use super::{ApiCall, Budget, BudgetId, Budgets, Evicted, Gaps, List, Owners, Rationed, Serving};
+use super::{
+    ApiCall, AppliedQuota, Budget, BudgetId, Budgets, Evicted, Gaps, List, Owners, Serving,
+};
 
 /// The API requests that remove a pod.
 #[derive(Clone, Debug, Default)]
@@ -71,7 +73,7 @@ pub(super) struct Admission<'p, 'a> {
     pub starts: Vec<Start>,
     /// One entry per candidate.
     pub removals: Vec<Removal<'a>>,
-    pub quotas: Vec<Rationed<'a>>,
+    pub quotas: Vec<AppliedQuota<'a>>,
     pub gaps: Gaps,
 }
 
@@ -87,21 +89,22 @@ impl<'p, 'a> Admission<'p, 'a> {
         let (cordons, starts, removals, quotas) = Default::default();
         let mut found =
             Self { evicted, owners, serving, budgets, cordons, starts, removals, quotas, gaps };
-        found.cordons = (0..evicted.nodes.len()).map(|turn| found.cordon(turn)).collect();
-        found.starts = owners.controllers.ids().map(|id| found.start(id)).collect();
-        found.removals = evicted.candidates.ids().map(|id| found.removal(id)).collect();
+        found.cordons = (0..evicted.nodes.len()).map(|turn| found.cordon_request(turn)).collect();
+        found.starts = owners.controllers.ids().map(|id| found.start_requests(id)).collect();
+        found.removals = evicted.candidates.ids().map(|id| found.removal_requests(id)).collect();
         found
     }
 
     /// Combines requests that are made together into one call, with all the webhooks they need.
-    fn calls<'r>(&mut self, requests: impl IntoIterator<Item = Request<'r>>) -> ApiCall {
-        let webhooks = requests.into_iter().flat_map(|request| self.called(&request)).collect();
+    fn api_call<'r>(&mut self, requests: impl IntoIterator<Item = Request<'r>>) -> ApiCall {
+        let webhooks =
+            requests.into_iter().flat_map(|request| self.matching_webhooks(&request)).collect();
         ApiCall { webhooks, ..ApiCall::default() }
     }
 
     /// Returns the fail-closed webhooks that match a request, each with whether the match is
     /// certain.
-    fn called(&mut self, request: &Request<'_>) -> Vec<(WebhookId, bool)> {
+    fn matching_webhooks(&mut self, request: &Request<'_>) -> Vec<(WebhookId, bool)> {
         let mut result = Vec::new();
         for (index, hook) in self.serving.hooks.with_ids() {
             if !admission::fails_closed(hook.configured.webhook) {
@@ -133,24 +136,24 @@ impl<'p, 'a> Admission<'p, 'a> {
     }
 
     /// Builds the requests that start a replacement of this controller.
-    fn start(&mut self, index: ControllerId) -> Start {
+    fn start_requests(&mut self, index: ControllerId) -> Start {
         let controller = &self.owners.controllers[index];
         let Some(template) = controller.template.filter(|_| controller.when.is_some()) else {
             return Start::default();
         };
         let none = StringMap::new();
         let (namespace, labels) = (template.namespace, template.labels);
-        let mut creation = self.calls([Request::pod(Operation::Create, "", namespace, labels)]);
-        let binding = self.calls([Request::pod(Operation::Create, "binding", namespace, &none)]);
-        let status = self.calls([Request::pod(Operation::Update, "status", namespace, labels)]);
-        let endpoints = self.calls([Request {
+        let mut creation = self.api_call([Request::pod(Operation::Create, "", namespace, labels)]);
+        let binding = self.api_call([Request::pod(Operation::Create, "binding", namespace, &none)]);
+        let status = self.api_call([Request::pod(Operation::Update, "status", namespace, labels)]);
+        let endpoints = self.api_call([Request {
             group: "discovery.k8s.io",
             resource: "endpointslices",
             ..Request::pod(Operation::Update, "", namespace, &none)
         }]);
         let mut obstacles =
             creation::obstacles(self.evicted.snapshot, namespace, labels, template.spec);
-        let (charge, quotas) = self.ration(index, template);
+        let (charge, quotas) = self.apply_quotas(index, template);
         // Use the ReplicaSet's last creation failure only if the snapshot shows no rejection, which
         // would be the better explanation.
         if let Owner::ReplicaSet { set, .. } = controller.owner
@@ -168,12 +171,12 @@ impl<'p, 'a> Admission<'p, 'a> {
             Some(Replacement::Admitted(_) | Replacement::NoRoomNow) => obstacles.clear(),
             None => obstacles.extend(quotas),
         }
-        self.gaps.extend(creation.heed(obstacles, Class::Replacements));
+        self.gaps.extend(creation.add_obstacles(obstacles, Class::Replacements));
         Start { creation, binding, status, endpoints, charge }
     }
 
     /// Builds the requests that remove a candidate.
-    fn removal(&mut self, index: CandidateId) -> Removal<'a> {
+    fn removal_requests(&mut self, index: CandidateId) -> Removal<'a> {
         if !self.evicted.leaves(&self.evicted.candidates[index]) {
             return Removal::default();
         }
@@ -187,15 +190,18 @@ impl<'p, 'a> Admission<'p, 'a> {
         let by_eviction =
             !self.evicted.candidates[index].victim && !self.evicted.flags.disable_eviction;
         let mut eviction = match by_eviction {
-            true => self.calls([evict].into_iter().chain(self.charge_budget(index))),
+            true => self.api_call([evict].into_iter().chain(self.budget_status_update(index))),
             // The scheduler writes the reason to the victim's status and then deletes it
             // (`pkg/scheduler/framework/preemption/executor.go`).
-            false if self.evicted.candidates[index].victim => self.calls([status, delete]),
-            false => self.calls([delete]),
+            false if self.evicted.candidates[index].victim => self.api_call([status, delete]),
+            false => self.api_call([delete]),
         };
-        let (moved_by, judged_by) =
-            if by_eviction { (self.moved_by(pod), self.judged_by(pod)) } else { (None, None) };
-        let mut end = self.calls([status, delete]);
+        let (moved_by, judged_by) = if by_eviction {
+            (self.operator_webhook(pod), self.eviction_webhook(pod))
+        } else {
+            (None, None)
+        };
+        let mut end = self.api_call([status, delete]);
         let requested = |what: &str| format!("{what} pods of namespace {namespace}");
         let may_deny =
             |request, what| creation::may_deny(self.evicted.snapshot, request, &requested(what));
@@ -204,12 +210,12 @@ impl<'p, 'a> Admission<'p, 'a> {
         if !pod.metadata.finalizers.is_empty() {
             denials.extend(may_deny(&update, "an update of"));
         }
-        let mut gaps = end.heed(denials, Class::Calls);
+        let mut gaps = end.add_obstacles(denials, Class::Calls);
         if by_eviction && self.evicted.snapshot.answers.eviction(pod).is_none() {
-            gaps.extend(eviction.heed(may_deny(&evict, "the eviction of"), Class::Calls));
+            gaps.extend(eviction.add_obstacles(may_deny(&evict, "the eviction of"), Class::Calls));
         }
         self.gaps.extend(gaps);
-        let update = self.calls([update]);
+        let update = self.api_call([update]);
         let removal = Removal { eviction, judged_by, moved_by, denied: None, update, end };
         // The API server's dry-run result overrides the prediction.
         match self
@@ -232,7 +238,7 @@ impl<'p, 'a> Admission<'p, 'a> {
     }
 
     /// Returns the PDB status update that an eviction makes if it consumes an allowed disruption.
-    fn charge_budget(&self, index: CandidateId) -> Option<Request<'a>> {
+    fn budget_status_update(&self, index: CandidateId) -> Option<Request<'a>> {
         let candidate = &self.evicted.candidates[index];
         let [budget] = self.budgets.ids_where(|budget| budget.candidates.contains(&index))[..]
         else {
@@ -248,7 +254,7 @@ impl<'p, 'a> Admission<'p, 'a> {
     }
 
     /// Returns the operator whose webhook rejects the pod's eviction, if that webhook is available.
-    fn moved_by(&self, pod: &Pod) -> Option<(&'static Operator, &'static EvictionWebhook)> {
+    fn operator_webhook(&self, pod: &Pod) -> Option<(&'static Operator, &'static EvictionWebhook)> {
         let none = StringMap::new();
         let request = Request::pod(Operation::Create, "eviction", &pod.metadata.namespace, &none);
         self.serving.hooks.iter().find_map(|hook| {
@@ -267,7 +273,7 @@ impl<'p, 'a> Admission<'p, 'a> {
     ///
     /// Webhooks of known operators are excluded, because their responses are known. A webhook that
     /// matches all resources is assumed to admit the request, as it is for new pods.
-    fn judged_by(&self, pod: &Pod) -> Option<WebhookId> {
+    fn eviction_webhook(&self, pod: &Pod) -> Option<WebhookId> {
         let none = StringMap::new();
         let request = Request::pod(Operation::Create, "eviction", &pod.metadata.namespace, &none);
         self.serving.hooks.find(|hook| {
@@ -288,13 +294,13 @@ impl<'p, 'a> Admission<'p, 'a> {
     }
 
     /// Builds the request that cordons a node. A node that is already cordoned needs none.
-    fn cordon(&mut self, turn: usize) -> ApiCall {
+    fn cordon_request(&mut self, turn: usize) -> ApiCall {
         let node = self.evicted.placement.node(self.evicted.nodes[turn]).node();
         if node.spec.unschedulable {
             return ApiCall::default();
         }
         let labels = &node.metadata.labels;
-        self.calls([Request {
+        self.api_call([Request {
             resource: "nodes",
             ..Request::pod(Operation::Update, "", "", labels)
         }])
@@ -302,7 +308,11 @@ impl<'p, 'a> Admission<'p, 'a> {
 
     /// Registers a controller's replacements with the quotas of their namespace. Returns the usage
     /// of one replacement, and the reasons why a quota rejects it permanently or might.
-    fn ration(&mut self, index: ControllerId, template: Incoming<'a>) -> (Charge, Vec<Obstacle>) {
+    fn apply_quotas(
+        &mut self,
+        index: ControllerId,
+        template: Incoming<'a>,
+    ) -> (Charge, Vec<Obstacle>) {
         let namespace = template.namespace;
         let quotas = match quota::quotas(self.evicted.snapshot, namespace) {
             Ok(quotas) => quotas,
@@ -346,8 +356,8 @@ impl<'p, 'a> Admission<'p, 'a> {
                 known.quota.namespace() == namespace && known.quota.name() == name
             });
             let position = known.unwrap_or_else(|| {
-                let candidates = self.charged(&read, namespace);
-                self.quotas.push(Rationed { quota: read, controllers: Vec::new(), candidates });
+                let candidates = self.charged_candidates(&read, namespace);
+                self.quotas.push(AppliedQuota { quota: read, controllers: Vec::new(), candidates });
                 self.quotas.len() - 1
             });
             self.quotas[position].controllers.push(index);
@@ -357,7 +367,7 @@ impl<'p, 'a> Admission<'p, 'a> {
 
     /// Returns the candidates that count against a quota. An overdue pod may no longer be counted,
     /// so its deletion frees nothing.
-    fn charged(&self, quota: &Quota<'_>, namespace: &str) -> Vec<(CandidateId, Charge)> {
+    fn charged_candidates(&self, quota: &Quota<'_>, namespace: &str) -> Vec<(CandidateId, Charge)> {
         self.evicted
             .candidates
             .with_ids()

@@ -61,15 +61,15 @@ impl<'p, 'a> Serving<'p, 'a> {
             }
             let (backend, url) = match admission::endpoint(&configured.webhook.client_config) {
                 Endpoint::Service { namespace, name, port } => {
-                    let backend = self.backend_of(namespace, name, port);
+                    let backend = self.service_backend(namespace, name, port);
                     // Unknown endpoints do not matter if the webhook fails open, or only matches
                     // resources that a drain does not touch.
                     if admission::fails_closed(webhook) && admission::concerns_drains(webhook) {
-                        self.note_unknown(backend);
+                        self.record_backend_gap(backend);
                     }
                     (Some(backend), None)
                 }
-                Endpoint::Url { url, host } => (self.behind(url, &host), Some(url.to_owned())),
+                Endpoint::Url { url, host } => (self.url_backend(url, &host), Some(url.to_owned())),
                 Endpoint::Broken => (None, None),
             };
             self.hooks.add(Hook { configured, backend, url });
@@ -79,11 +79,13 @@ impl<'p, 'a> Serving<'p, 'a> {
     /// Adds a backend for a webhook URL that a candidate serves, through its pod IP or through a
     /// host port on its node. The backend has no controllers, because a replacement on another node
     /// gets a different address.
-    fn behind(&mut self, url: &str, host: &str) -> Option<BackendId> {
+    fn url_backend(&mut self, url: &str, host: &str) -> Option<BackendId> {
         let port =
             url.parse::<http::Uri>().ok().and_then(|parsed| parsed.port_u16()).unwrap_or(443);
-        let candidates =
-            self.evicted.candidates.ids_where(|candidate| self.answers_at(candidate, host, port));
+        let candidates = self
+            .evicted
+            .candidates
+            .ids_where(|candidate| self.serves_address(candidate, host, port));
         if candidates.is_empty() {
             return None;
         }
@@ -91,7 +93,7 @@ impl<'p, 'a> Serving<'p, 'a> {
     }
 
     /// Returns whether a Ready pod that may be removed serves `host:port`.
-    fn answers_at(&self, candidate: &Candidate<'_>, host: &str, port: u16) -> bool {
+    fn serves_address(&self, candidate: &Candidate<'_>, host: &str, port: u16) -> bool {
         let (pod, node) = (candidate.pod, self.evicted.placement.node(candidate.node).node());
         if !self.evicted.leaves(candidate) || !pod.ready() {
             return false;
@@ -110,8 +112,8 @@ impl<'p, 'a> Serving<'p, 'a> {
                 for api in apis {
                     if let Some(service) = &api.spec.service {
                         let backend =
-                            self.backend_of(&service.namespace, &service.name, service.port);
-                        self.note_unknown(backend);
+                            self.service_backend(&service.namespace, &service.name, service.port);
+                        self.record_backend_gap(backend);
                         self.apis.push((api, backend));
                     }
                 }
@@ -134,8 +136,8 @@ impl<'p, 'a> Serving<'p, 'a> {
                         && let Some(service) = service
                     {
                         let backend =
-                            self.backend_of(&service.namespace, &service.name, service.port);
-                        self.note_unknown(backend);
+                            self.service_backend(&service.namespace, &service.name, service.port);
+                        self.record_backend_gap(backend);
                         self.conversions.push((definition, backend));
                     }
                 }
@@ -150,7 +152,7 @@ impl<'p, 'a> Serving<'p, 'a> {
     }
 
     /// Returns the backend for a Service port, adding it on first use.
-    fn backend_of(&mut self, namespace: &str, name: &str, port: Option<i64>) -> BackendId {
+    fn service_backend(&mut self, namespace: &str, name: &str, port: Option<i64>) -> BackendId {
         if let Some(known) = self.backends.find(|backend| {
             backend.namespace == namespace && backend.name == name && backend.port == port
         }) {
@@ -163,7 +165,7 @@ impl<'p, 'a> Serving<'p, 'a> {
             ..Backend::default()
         };
         match endpoints::route(self.evicted.snapshot, namespace, name, port) {
-            Route::Pods(route) => self.back(&mut backend, &route),
+            Route::Pods(route) => self.fill_endpoints(&mut backend, &route),
             Route::Slices(ready) => {
                 for endpoint in ready {
                     let found = self.evicted.candidates.find(|candidate| {
@@ -187,7 +189,7 @@ impl<'p, 'a> Serving<'p, 'a> {
     }
 
     /// Records a gap if the endpoints of a backend that the drain depends on are unknown.
-    fn note_unknown(&mut self, backend: BackendId) {
+    fn record_backend_gap(&mut self, backend: BackendId) {
         let Backend { namespace, name, unknown, .. } = &self.backends[backend];
         if let Some(missing) = unknown {
             let gap =
@@ -205,7 +207,7 @@ impl<'p, 'a> Serving<'p, 'a> {
     }
 
     /// Fills in the backend's endpoints, and the controllers whose replacements become endpoints.
-    fn back(&self, backend: &mut Backend<'a>, route: &PodRoute<'a>) {
+    fn fill_endpoints(&self, backend: &mut Backend<'a>, route: &PodRoute<'a>) {
         if let Err(missing) =
             self.evicted.snapshot.pods.covered(&Scope::Namespace(backend.namespace.clone()))
         {
@@ -215,7 +217,7 @@ impl<'p, 'a> Serving<'p, 'a> {
         for pod in
             self.evicted.before.answering(route).iter().map(|pod| self.evicted.before.pod(*pod))
         {
-            match self.evicted.leaving(pod) {
+            match self.evicted.removable_candidate(pod) {
                 Some(candidate) => backend.candidates.push(candidate),
                 // Pods on an unreachable node do not serve, although they stay Ready until the node
                 // controller updates them.
@@ -269,7 +271,7 @@ impl<'p, 'a> Serving<'p, 'a> {
         for (namespace, name, route) in wanted {
             let mut backend =
                 Backend { namespace, name, port: Some(route.port().port), ..Backend::default() };
-            self.back(&mut backend, &route);
+            self.fill_endpoints(&mut backend, &route);
             let backend = self.backends.add(backend);
             self.plain_services.push(backend);
         }

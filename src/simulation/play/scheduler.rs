@@ -13,27 +13,27 @@ use super::Play;
 
 /// The number of feasible nodes above which the scheduler scores only a sample
 /// (`pkg/scheduler/schedule_one.go`, numFeasibleNodesToFind).
-const SCORED: usize = 100;
+const MIN_NODES_TO_SCORE: usize = 100;
 
 impl<'a> Play<'_, 'a, '_> {
     /// Tries to schedule each Pending pod. Returns whether any was placed or started a preemption.
     pub(super) fn schedule(&mut self, state: &mut State<'a>) -> bool {
         let mut waiting: Vec<ReplacementId> =
-            state.replacements.ids().filter(|index| self.is_tried(state, *index)).collect();
+            state.replacements.ids().filter(|index| self.is_schedulable(state, *index)).collect();
         let mut any = false;
         while !waiting.is_empty() {
-            let next = self.next(state, &waiting);
+            let next = self.choose_next_pod(state, &waiting);
             let index = waiting.remove(next);
             // Check again, because an earlier attempt may have preempted other pods or decided that
             // this one is not retried.
-            if self.is_tried(state, index) {
+            if self.is_schedulable(state, index) {
                 any |= self.place(state, index);
             }
         }
         any
     }
 
-    fn is_tried(&self, state: &State<'a>, index: ReplacementId) -> bool {
+    fn is_schedulable(&self, state: &State<'a>, index: ReplacementId) -> bool {
         let replacement = &state.replacements[index];
         replacement.progress == Progress::Pending
             && replacement.retry != Retry::Waits
@@ -41,7 +41,7 @@ impl<'a> Play<'_, 'a, '_> {
     }
 
     /// Chooses the pod to schedule next, as an index into `waiting`.
-    fn next(&mut self, state: &State<'a>, waiting: &[ReplacementId]) -> usize {
+    fn choose_next_pod(&mut self, state: &State<'a>, waiting: &[ReplacementId]) -> usize {
         if self.plays.order_independent {
             return 0;
         }
@@ -68,19 +68,19 @@ impl<'a> Play<'_, 'a, '_> {
         let Some(incoming) = state.incoming(self.model, index) else {
             return false;
         };
-        let mut nodes = self.feasible(state, index, &incoming);
+        let mut nodes = self.feasible_nodes(state, index, &incoming);
         if nodes.is_empty() {
-            nodes = self.plays.but_for_room(state, index, &incoming);
+            nodes = self.plays.feasible_ignoring_capacity(state, index, &incoming);
         }
         if nodes.is_empty() {
             return self.preempt(state, index, &incoming);
         }
         let undecided =
-            self.contested(state, index, &incoming, &nodes) || self.is_unexplained(state, index);
+            self.is_contested(state, index, &incoming, &nodes) || self.is_unexplained(state, index);
         if undecided && self.model.assume.worst(Class::Nodes) {
             return false;
         }
-        if state.replacements[index].retry == Retry::Tried && self.chooser.either() {
+        if state.replacements[index].retry == Retry::Tried && self.chooser.pick_bool() {
             // No event requeues the pods that the scheduler has already tried.
             for replacement in state
                 .replacements
@@ -91,14 +91,14 @@ impl<'a> Play<'_, 'a, '_> {
             }
             return false;
         }
-        let node = self.node_for(state, index, &incoming, &nodes);
-        let mut alike = self.alike(state, index, &nodes, node);
+        let node = self.pick_node(state, index, &incoming, &nodes);
+        let mut alike = self.equivalent_nodes(state, index, &nodes, node);
         if self.plays.order_independent {
             // This run represents all orders. In another order the pod could get a node that others
             // filled here, or swap nodes with an earlier pod of its controller.
             let at_first =
-                self.plays.taking_at_first(state.replacements[index].controller, &incoming);
-            alike.add(&self.alike(state, index, at_first, node));
+                self.plays.initially_feasible(state.replacements[index].controller, &incoming);
+            alike.add(&self.equivalent_nodes(state, index, at_first, node));
             for replacement in state.replacements.iter().filter(|replacement| {
                 replacement.controller == state.replacements[index].controller
             }) {
@@ -106,7 +106,7 @@ impl<'a> Play<'_, 'a, '_> {
             }
         }
         state.bind(self.model, index, node, alike);
-        if self.may_not_run(state, index, &nodes, node) && self.chooser.either() {
+        if self.may_not_run(state, index, &nodes, node) && self.chooser.pick_bool() {
             state.replacements[index].progress = Progress::Placed { node, crashes: true };
         }
         true
@@ -114,7 +114,7 @@ impl<'a> Play<'_, 'a, '_> {
 
     /// Returns the subset of `nodes` that is equivalent to `node`: the pod runs there equally well,
     /// and they are drained at the same time or not at all.
-    fn alike(
+    fn equivalent_nodes(
         &self,
         state: &State<'a>,
         index: ReplacementId,
@@ -124,8 +124,12 @@ impl<'a> Play<'_, 'a, '_> {
         let Plays { drained, later, .. } = self.plays;
         // Nodes of later drains are drained at different times, so no two are equivalent.
         let turn = if later.contains(node) { &NodeSet::from_iter([node]) } else { later };
-        let marks =
-            [&state.crashing(self.model, index, nodes), drained, state.placement.ready(), turn];
+        let marks = [
+            &state.crashing_nodes(self.model, index, nodes),
+            drained,
+            state.placement.ready(),
+            turn,
+        ];
         marks.into_iter().fold(nodes.clone(), |alike, mark| alike.as_in(node, mark))
     }
 
@@ -146,7 +150,7 @@ impl<'a> Play<'_, 'a, '_> {
     }
 
     /// Picks the node for a pod from the feasible `nodes`.
-    fn node_for(
+    fn pick_node(
         &mut self,
         state: &State<'a>,
         index: ReplacementId,
@@ -158,20 +162,20 @@ impl<'a> Play<'_, 'a, '_> {
             return first;
         }
         if !self.plays.order_independent {
-            return self.chosen(state, index, incoming, nodes);
+            return self.pick_by_strategy(state, index, incoming, nodes);
         }
         // The choice only affects later drains. Use a separate random chooser, so that it adds no
         // paths to the enumeration.
         let drain: usize = self.model.nodes.iter().copied().map(usize::from).sum();
-        let chance = Chooser::drawn(seed(drain + (usize::from(index) << 32)));
+        let chance = Chooser::random(seed(drain + (usize::from(index) << 32)));
         let open = std::mem::replace(self.chooser, chance);
-        let node = self.chosen(state, index, incoming, nodes);
+        let node = self.pick_by_strategy(state, index, incoming, nodes);
         *self.chooser = open;
         node
     }
 
     /// Picks a node according to the run's strategy.
-    fn chosen(
+    fn pick_by_strategy(
         &mut self,
         state: &State<'a>,
         index: ReplacementId,
@@ -184,11 +188,11 @@ impl<'a> Play<'_, 'a, '_> {
                 nodes.iter().nth(self.chooser.pick(nodes.len())).unwrap_or_default()
             }
             Strategy::Scored(leeway) => {
-                let best = self.best(state, controller, incoming, nodes, leeway);
+                let best = self.best_scoring_nodes(state, controller, incoming, nodes, leeway);
                 best[self.chooser.pick(best.len())]
             }
             Strategy::Unlucky(target) => {
-                let best = self.best(state, controller, incoming, nodes, 0);
+                let best = self.best_scoring_nodes(state, controller, incoming, nodes, 0);
                 let (pod, kept_out) = (
                     &self.model.controllers[controller].load,
                     &self.model.controllers[target].load,
@@ -201,7 +205,7 @@ impl<'a> Play<'_, 'a, '_> {
                 some[self.chooser.pick(some.len())]
             }
             Strategy::Against(target) if target == controller => {
-                self.worst_for_itself(state, index, nodes)
+                self.pick_worst_node(state, index, nodes)
             }
             Strategy::Against(target) => {
                 let wanted = self.model.controllers[target].template.map_or_else(
@@ -218,14 +222,14 @@ impl<'a> Play<'_, 'a, '_> {
                 let some = if common.is_empty() { nodes.iter().collect() } else { common };
                 let scores = self.scores(state, controller, incoming, &some);
                 let least = scores.iter().copied().min().unwrap_or(0);
-                let worst = meant(&some, &scores, |score| score == least);
+                let worst = nodes_with_score(&some, &scores, |score| score == least);
                 worst[self.chooser.pick(worst.len())]
             }
         }
     }
 
     /// Returns the nodes that score within `leeway` points of the best.
-    fn best(
+    fn best_scoring_nodes(
         &mut self,
         state: &State<'a>,
         controller: ControllerId,
@@ -233,18 +237,18 @@ impl<'a> Play<'_, 'a, '_> {
         nodes: &NodeSet,
         leeway: i64,
     ) -> Vec<NodeId> {
-        let all = self.drained_or_not(nodes);
+        let all = self.choose_drained_or_other(nodes);
         let some = self.sample(&all, state.placement.size());
         let scores = self.scores(state, controller, incoming, &some);
         let best = scores.iter().copied().max().unwrap_or(0);
-        meant(&some, &scores, |score| score + leeway >= best)
+        nodes_with_score(&some, &scores, |score| score + leeway >= best)
     }
 
     /// Chooses between the drained and the other feasible nodes. Scores cannot decide this, because
     /// a drained node's score depends on how many of its pods are gone by then.
-    fn drained_or_not(&mut self, nodes: &NodeSet) -> NodeSet {
+    fn choose_drained_or_other(&mut self, nodes: &NodeSet) -> NodeSet {
         let (elsewhere, drained) = nodes.split(&self.plays.drained);
-        let back = elsewhere.is_empty() || !drained.is_empty() && self.chooser.either();
+        let back = elsewhere.is_empty() || !drained.is_empty() && self.chooser.pick_bool();
         if back { drained } else { elsewhere }
     }
 
@@ -252,7 +256,7 @@ impl<'a> Play<'_, 'a, '_> {
     /// that starts where its last search ended, which is unknown here.
     fn sample(&mut self, nodes: &NodeSet, size: usize) -> Vec<NodeId> {
         let share = (50usize.saturating_sub(size / 125)).max(5);
-        let most = (size * share / 100).max(SCORED);
+        let most = (size * share / 100).max(MIN_NODES_TO_SCORE);
         if nodes.len() <= most {
             return nodes.iter().collect();
         }
@@ -281,7 +285,7 @@ impl<'a> Play<'_, 'a, '_> {
 
     /// Picks the worst node for the pod. In order of preference, that is a node where it does not
     /// run, a drained node, or a node that is drained next.
-    fn worst_for_itself(
+    fn pick_worst_node(
         &mut self,
         state: &State<'a>,
         index: ReplacementId,
@@ -293,7 +297,7 @@ impl<'a> Play<'_, 'a, '_> {
             .map(|obstacle| obstacle.nodes.clone());
 
         let next = self.model.later.iter().map(|node| NodeSet::from_iter([*node]));
-        let bad = std::iter::once(state.crashing(self.model, index, nodes))
+        let bad = std::iter::once(state.crashing_nodes(self.model, index, nodes))
             .chain(doubted)
             .chain([self.plays.drained.clone()])
             .chain(next);
@@ -303,7 +307,7 @@ impl<'a> Play<'_, 'a, '_> {
     }
 
     /// Returns the feasible nodes for a pod, and records gaps for undecidable filters.
-    fn feasible(
+    fn feasible_nodes(
         &self,
         state: &State<'a>,
         index: ReplacementId,
@@ -363,7 +367,7 @@ impl<'a> Play<'_, 'a, '_> {
 
     /// Returns whether pods that were already Pending could keep this pod off `nodes`. Records a
     /// gap if so.
-    fn contested(
+    fn is_contested(
         &self,
         state: &State<'a>,
         index: ReplacementId,
@@ -371,7 +375,7 @@ impl<'a> Play<'_, 'a, '_> {
         nodes: &NodeSet,
     ) -> bool {
         let controller = &self.model.controllers[state.replacements[index].controller];
-        let rival = pending::in_the_way(
+        let rival = pending::blocking_rival(
             &self.plays.pending_rivals,
             &state.placement,
             incoming,
@@ -393,7 +397,7 @@ impl<'a> Play<'_, 'a, '_> {
 }
 
 /// Returns the nodes whose score satisfies the predicate.
-fn meant(nodes: &[NodeId], scores: &[i64], meant: impl Fn(i64) -> bool) -> Vec<NodeId> {
+fn nodes_with_score(nodes: &[NodeId], scores: &[i64], keep: impl Fn(i64) -> bool) -> Vec<NodeId> {
     let scored = nodes.iter().zip(scores);
-    scored.filter(|(_, score)| meant(**score)).map(|(node, _)| *node).collect()
+    scored.filter(|(_, score)| keep(**score)).map(|(node, _)| *node).collect()
 }

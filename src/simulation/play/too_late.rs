@@ -13,12 +13,12 @@ use super::{Play, Removals};
 
 impl<'a> Play<'_, 'a, '_> {
     /// Chooses whether the removals that may miss their webhook all fail or all succeed.
-    pub(super) fn reject_late(&mut self, state: &State<'a>, removals: &mut Removals) {
+    pub(super) fn fail_late_removals(&mut self, state: &State<'a>, removals: &mut Removals) {
         let (late, in_time): (Vec<_>, Vec<_>) = removals
             .accepted
             .iter()
             .partition(|pod| self.may_miss_webhook(state, **pod, &removals.accepted));
-        if late.is_empty() || !self.chooser.either() {
+        if late.is_empty() || !self.chooser.pick_bool() {
             return;
         }
         if self.model.flags.disable_eviction {
@@ -51,7 +51,9 @@ impl<'a> Play<'_, 'a, '_> {
         let earlier = |other: &&CandidateId| if in_order { **other < pod } else { **other != pod };
         let endpoints = model.backends[backend].candidates.iter().filter(earlier);
         match endpoints.filter(|other| round.contains(other)).count() {
-            stopped if stopped > 0 && model.throttled(model.candidates[pod].turn) => count(stopped),
+            stopped if stopped > 0 && model.is_throttled(model.candidates[pod].turn) => {
+                count(stopped)
+            }
             _ => 0,
         }
     }

@@ -3,7 +3,7 @@
 use crate::document::outcome::DrainOutcome;
 use crate::simulation::ids::{BackendId, CandidateId, ControllerId, WorkloadId};
 use crate::simulation::model::Model;
-use crate::simulation::state::{Low, Progress, State};
+use crate::simulation::state::{MinCount, Progress, State};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Fact {
@@ -25,7 +25,7 @@ pub(super) enum Fact {
 /// Whether the Ready count drops to zero, with the best and with the worst timing.
 type Down = (bool, bool);
 
-fn down(low: &Low) -> Down {
+fn drops_to_zero(low: &MinCount) -> Down {
     (low.certain <= 0, low.possible <= 0)
 }
 
@@ -39,8 +39,11 @@ pub(super) fn facts<'a>(model: &Model<'a>, end: &State<'a>) -> Vec<Fact> {
     let mut facts = Vec::from_iter(not_running);
     facts.push(Fact::NotRunning(facts.len()));
     facts.extend(end.ended.iter().enumerate().map(|(turn, how)| Fact::Outcome(turn, *how)));
-    facts.extend(end.workload_lows.with_ids().map(|(id, low)| Fact::Workload(id, down(low))));
-    facts.extend(end.backend_lows.with_ids().map(|(id, low)| Fact::Backend(id, down(low))));
+    facts.extend(
+        end.workload_lows.with_ids().map(|(id, low)| Fact::Workload(id, drops_to_zero(low))),
+    );
+    facts
+        .extend(end.backend_lows.with_ids().map(|(id, low)| Fact::Backend(id, drops_to_zero(low))));
     facts.extend(end.fates.with_ids().map(|(id, fate)| match model.candidates[id].controller {
         Some(controller) => Fact::Stays(controller, fate.stands()),
         None => Fact::UnmanagedStays(id, fate.stands()),

@@ -17,13 +17,13 @@ use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::testing::snapshot;
 
 /// Maximum number of paths that the test enumerates.
-const WAYS: usize = 3000;
+const MAX_PATHS: usize = 3000;
 
 const ZONE: &str = "topology.kubernetes.io/zone";
 
 /// The constraint that keeps a workload's pods apart.
 #[derive(Clone, Copy, Debug)]
-enum Apart {
+enum Separation {
     No,
     Affinity(&'static str),
     Spread(&'static str),
@@ -34,17 +34,17 @@ struct Workload {
     /// The node of each pod.
     on: Vec<usize>,
     cpu: u32,
-    apart: Apart,
+    apart: Separation,
     guarded: bool,
 }
 
 fn workload() -> impl proptest::strategy::Strategy<Value = Workload> {
     let host = "kubernetes.io/hostname";
     let apart = prop_oneof![
-        3 => Just(Apart::No),
-        1 => Just(Apart::Affinity(host)),
-        1 => Just(Apart::Spread(host)),
-        1 => Just(Apart::Spread(ZONE)),
+        3 => Just(Separation::No),
+        1 => Just(Separation::Affinity(host)),
+        1 => Just(Separation::Spread(host)),
+        1 => Just(Separation::Spread(ZONE)),
     ];
     (prop::collection::vec(0..4_usize, 1..4), 1..4_u32, apart, any::<bool>())
         .prop_map(|(on, cpu, apart, guarded)| Workload { on, cpu, apart, guarded })
@@ -68,12 +68,12 @@ fn yaml(nodes: &[u32], workloads: &[Workload], pending: &[u32]) -> String {
     for (number, workload) in workloads.iter().enumerate() {
         let selector = format!("labelSelector: {{matchLabels: {{app: w{number}}}}}");
         let apart = match workload.apart {
-            Apart::No => String::new(),
-            Apart::Affinity(key) => format!(
+            Separation::No => String::new(),
+            Separation::Affinity(key) => format!(
                 "affinity: {{podAntiAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: \
                     [{{topologyKey: {key}, {selector}}}]}}}}, "
             ),
-            Apart::Spread(key) => {
+            Separation::Spread(key) => {
                 format!(
                     "topologySpreadConstraints: [{{maxSkew: 1, topologyKey: {key}, \
                         whenUnsatisfiable: DoNotSchedule, {selector}}}], "
@@ -120,13 +120,13 @@ fn yaml(nodes: &[u32], workloads: &[Workload], pending: &[u32]) -> String {
     objects.join("\n---\n")
 }
 
-type Told = BTreeSet<Fact>;
+type Facts = BTreeSet<Fact>;
 
-fn told(model: &Model<'_>, ends: &[State<'_>]) -> Vec<Told> {
+fn facts_per_run(model: &Model<'_>, ends: &[State<'_>]) -> Vec<Facts> {
     ends.iter().map(|end| facts(model, end).into_iter().collect()).collect()
 }
 
-fn all(told: &[Told]) -> Told {
+fn union(told: &[Facts]) -> Facts {
     told.iter().flatten().copied().collect()
 }
 
@@ -144,22 +144,23 @@ fn check(nodes: &[u32], workloads: &[Workload], pending: &[u32]) -> Result<(), T
     let mut plays = Plays::new(&model);
     if plays.order_independent {
         // One scheduling order must produce the same facts as every possible placement.
-        let one = told(&model, &plays.listed(Strategy::Scored(0), WAYS).unwrap());
+        let one =
+            facts_per_run(&model, &plays.exhaustive_runs(Strategy::Scored(0), MAX_PATHS).unwrap());
         plays.order_independent = false;
         plays.pending_rivals = pending::pending_rivals(&model);
-        if let Some(every) = plays.listed(Strategy::Anywhere, WAYS) {
-            prop_assert_eq!(all(&one), all(&told(&model, &every)));
+        if let Some(every) = plays.exhaustive_runs(Strategy::Anywhere, MAX_PATHS) {
+            prop_assert_eq!(union(&one), union(&facts_per_run(&model, &every)));
             prop_assert!(plays.gaps.borrow().is_empty(), "Pending pods are in the way of none");
         }
         return Ok(());
     }
-    let Some(listed) = plays.listed(Strategy::Scored(0), WAYS) else {
+    let Some(listed) = plays.exhaustive_runs(Strategy::Scored(0), MAX_PATHS) else {
         return Ok(());
     };
-    let listed = all(&told(&model, &listed));
-    let mut drawn = plays.drawn();
-    drawn.extend(plays.unusual());
-    let drawn = all(&told(&model, &drawn));
+    let listed = union(&facts_per_run(&model, &listed));
+    let mut drawn = plays.random_runs();
+    drawn.extend(plays.adversarial_runs());
+    let drawn = union(&facts_per_run(&model, &drawn));
     // Sampling may miss an extreme value of the total number of unschedulable pods.
     let missed: Vec<_> =
         listed.difference(&drawn).filter(|fact| !matches!(fact, Fact::NotRunning(_))).collect();
@@ -171,7 +172,7 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
-    fn plays_by_chance_tell_what_every_way_tells(
+    fn sampling_finds_the_same_facts_as_enumeration(
         nodes in prop::collection::vec(0..6_u32, 4),
         workloads in prop::collection::vec(workload(), 1..5),
         pending in prop_oneof![3 => Just(Vec::new()), 1 => prop::collection::vec(1..4_u32, 1..3)],

@@ -6,10 +6,10 @@ use crate::kubernetes::eviction::{self, Allowance};
 
 use super::super::ids::{BackendId, BudgetId, ControllerId, List, WorkloadId};
 use super::super::model::{Budget, Model, count, counted};
-use super::{Low, PodFate, Progress, Replacement, State};
+use super::{MinCount, PodFate, Progress, Replacement, State};
 
 impl<'a> State<'a> {
-    pub(super) fn ready_new(
+    pub(super) fn count_ready_replacements(
         &self,
         model: &Model<'a>,
         only_sure: bool,
@@ -57,13 +57,13 @@ impl<'a> State<'a> {
         let entry = &model.backends[backend];
         let here = entry.candidates.iter().filter(|candidate| self.stands(**candidate)).count();
         count(entry.others.len() + here)
-            + self.ready_new(model, only_sure, |replacement| {
+            + self.count_ready_replacements(model, only_sure, |replacement| {
                 entry.controllers.contains(&replacement.controller) && replacement.published
             })
     }
 
     /// Recomputes the status of each PDB, as the disruption controller does.
-    pub fn refill(&mut self, model: &Model<'a>) {
+    pub fn recompute_budgets(&mut self, model: &Model<'a>) {
         let mut by_controller: List<ControllerId, Vec<&Replacement>> =
             model.controllers.map(|_| Vec::new());
         self.replacements
@@ -77,7 +77,9 @@ impl<'a> State<'a> {
                 .copied()
                 .collect();
             match self.allowances.get(index) {
-                Some(known) if replacements.is_empty() && self.untouched(model, budget) => *known,
+                Some(known) if replacements.is_empty() && self.selects_same_pods(model, budget) => {
+                    *known
+                }
                 _ => self.allowance(model, index, &replacements),
             }
         });
@@ -85,13 +87,13 @@ impl<'a> State<'a> {
     }
 
     /// Returns whether a PDB without replacements still counts the same pods as before the drain.
-    fn untouched(&self, model: &Model<'a>, budget: &Budget<'a>) -> bool {
+    fn selects_same_pods(&self, model: &Model<'a>, budget: &Budget<'a>) -> bool {
         model.waiting.is_empty()
             && budget.candidates.iter().all(|candidate| self.stands(*candidate))
     }
 
     /// Returns whether a pod that only this PDB selects has been evicted.
-    pub(super) fn moved(&self, model: &Model<'a>, budget: BudgetId) -> bool {
+    pub(super) fn lost_exclusive_pod(&self, model: &Model<'a>, budget: BudgetId) -> bool {
         model.budgets[budget].candidates.iter().any(|candidate| {
             model.candidates[*candidate].budgets.len() == 1 && !self.fates[*candidate].stands()
         })
@@ -132,7 +134,7 @@ impl<'a> State<'a> {
             return self.allowance_without_status(model, budget, replacements);
         }
         // The controller may not resync this PDB until a pod changes that only it selects.
-        if budget.neglected && !budget.first.stale && !self.moved(model, index) {
+        if budget.neglected && !budget.first.stale && !self.lost_exclusive_pod(model, index) {
             return budget.first;
         }
         let mut pods = budget.others.clone();
@@ -167,16 +169,16 @@ impl<'a> State<'a> {
         {
             pods.push(Counted { healthy: self.ready(model, replacement), ..counted(pod) });
         }
-        model.computed(budget, &pods)
+        model.compute_allowance(budget, &pods)
     }
 
     /// Updates the minimum Ready and endpoint counts with the current ones.
-    pub fn note_lows(&mut self, model: &Model<'a>) {
+    pub fn record_minimums(&mut self, model: &Model<'a>) {
         // Between drains that run in parallel, only a PDB gives a replacement time to become Ready.
         let at_best = |all, sure| if model.flags.in_parallel { sure } else { all };
         let ready = self.ready_by_workload(model);
         for (low, (all, sure)) in self.workload_lows.iter_mut().zip(ready.iter()) {
-            lower(low, at_best(*all, *sure), *sure);
+            update_minimum(low, at_best(*all, *sure), *sure);
         }
         let mut back = model.controllers.map(|_| (0, 0));
         for replacement in self
@@ -192,12 +194,12 @@ impl<'a> State<'a> {
             let back = entry.controllers.iter().map(|controller| back[*controller]);
             let (all, sure) = back.fold((0, 0), |sum, back| (sum.0 + back.0, sum.1 + back.1));
             let stay = count(entry.others.len() + here);
-            lower(&mut self.backend_lows[index], stay + at_best(all, sure), stay + sure);
+            update_minimum(&mut self.backend_lows[index], stay + at_best(all, sure), stay + sure);
         }
     }
 }
 
-pub(super) fn lower(low: &mut Low, certain: i64, possible: i64) {
+pub(super) fn update_minimum(low: &mut MinCount, certain: i64, possible: i64) {
     low.certain = low.certain.min(certain);
     low.possible = low.possible.min(possible);
 }

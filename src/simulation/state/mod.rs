@@ -10,7 +10,7 @@ mod serving;
 
 use std::collections::BTreeSet;
 
-use serving::answering;
+use serving::webhook_candidates;
 
 use crate::cluster::ids::NodeId;
 use crate::document::gap::Class;
@@ -145,7 +145,7 @@ pub enum Retry {
 
 /// The minimum of a Ready or endpoint count over a run, under the best and the worst timing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Low {
+pub struct MinCount {
     /// The minimum if every replacement is Ready in time. The count certainly drops this low.
     pub certain: i64,
     /// The minimum if replacements are Ready as late as possible.
@@ -178,9 +178,9 @@ pub struct State<'a> {
     pub replacements: List<ReplacementId, Replacement>,
     pub allowances: List<BudgetId, Allowance>,
     /// The minimum number of Ready pods of each workload.
-    pub workload_lows: List<WorkloadId, Low>,
+    pub workload_lows: List<WorkloadId, MinCount>,
     /// The minimum number of endpoints of each backend.
-    pub backend_lows: List<BackendId, Low>,
+    pub backend_lows: List<BackendId, MinCount>,
     /// The outcome for each node that has been drained so far.
     pub ended: Vec<DrainOutcome>,
     /// Whether unknown third parties behave favorably: unknown finalizers are removed, and pods
@@ -258,7 +258,7 @@ impl<'a> State<'a> {
 
     /// Builds the state at the start of the drain, with the nodes cordoned.
     pub fn new(model: &Model<'a>, others_act: bool, termination_grace: TerminationGrace) -> Self {
-        let low = |count| Low { certain: count, possible: count };
+        let low = |count| MinCount { certain: count, possible: count };
         let mut state = Self {
             placement: model.placement.clone(),
             turn: 0,
@@ -302,7 +302,7 @@ impl<'a> State<'a> {
                 state.placement.uncordon(model.nodes[turn]);
             }
         }
-        state.refill(model);
+        state.recompute_budgets(model);
         state
     }
 
@@ -374,7 +374,7 @@ impl<'a> State<'a> {
 
     /// Returns whether a terminating pod's containers stop and the kubelet reports it, regardless
     /// of finalizers.
-    fn ends(&self, model: &Model<'a>, candidate: CandidateId) -> bool {
+    fn containers_stop(&self, model: &Model<'a>, candidate: CandidateId) -> bool {
         model.candidates[candidate].deletion_blockers.iter().all(|blocker| match blocker {
             DeletionBlocker::JobTracking
             | DeletionBlocker::Kueue { .. }
@@ -405,7 +405,7 @@ impl<'a> State<'a> {
             ending.partition(|(index, _)| self.is_held(model, *index));
         // Delete webhook backends last, so that they also admit the replacements of the others.
         let answers = |index: CandidateId| {
-            model.hooks.ids().any(|hook| answering(model, hook).contains(&index))
+            model.hooks.ids().any(|hook| webhook_candidates(model, hook).contains(&index))
         };
         if self.termination_grace != TerminationGrace::No
             && going.iter().any(|(index, _)| !answers(*index))
@@ -413,7 +413,8 @@ impl<'a> State<'a> {
             going.retain(|(index, _)| !answers(*index));
         }
         let held = held.into_iter().map(|(index, _)| index);
-        let ended: Vec<CandidateId> = held.filter(|index| self.ends(model, *index)).collect();
+        let ended: Vec<CandidateId> =
+            held.filter(|index| self.containers_stop(model, *index)).collect();
         for (index, round) in &going {
             self.fates[*index] = PodFate::Gone(*round);
         }
@@ -423,12 +424,12 @@ impl<'a> State<'a> {
             let meta = &candidate.pod.metadata;
             any |= self.placement.remove(candidate.node, &meta.namespace, &meta.name).is_some();
         }
-        let room = self.take_room(model);
+        let room = self.bind_nominated(model);
         any || room
     }
 
     /// Binds nominated pods whose victims are gone. Returns whether there were any.
-    fn take_room(&mut self, model: &Model<'a>) -> bool {
+    fn bind_nominated(&mut self, model: &Model<'a>) -> bool {
         let mut any = false;
         for index in self.replacements.ids() {
             let Progress::Nominated { node } = self.replacements[index].progress else {
@@ -493,7 +494,7 @@ impl<'a> State<'a> {
         }
         self.replacements[index].progress = Progress::Nominated { node };
         self.replacements[index].nodes = NodeSet::from_iter([node]);
-        self.note_lows(model);
+        self.record_minimums(model);
     }
 
     /// Starts terminating a pod whose removal was accepted in this round.
@@ -532,7 +533,7 @@ impl<'a> State<'a> {
 
     /// Marks the unschedulable pods that the scheduler will not requeue when the terminating pods
     /// are deleted, because no filter that rejected them registers for that event.
-    pub fn note_tries(&mut self, model: &Model<'a>) {
+    pub fn mark_not_requeued(&mut self, model: &Model<'a>) {
         if !self.fates.iter().any(|fate| fate.is_terminating()) {
             return;
         }
@@ -578,7 +579,12 @@ impl<'a> State<'a> {
     }
 
     /// Returns the subset of `nodes` on which a replacement certainly fails.
-    pub fn crashing(&self, model: &Model<'a>, index: ReplacementId, nodes: &NodeSet) -> NodeSet {
+    pub fn crashing_nodes(
+        &self,
+        model: &Model<'a>,
+        index: ReplacementId,
+        nodes: &NodeSet,
+    ) -> NodeSet {
         let controller = &model.controllers[self.replacements[index].controller];
         match controller.ports.is_empty() && controller.obstacles.is_empty() {
             true => NodeSet::default(),

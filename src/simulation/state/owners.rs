@@ -7,7 +7,7 @@ use crate::kubernetes::scheduling::NodeSet;
 use crate::kubernetes::workloads::{Owner, When, job, replica_set, stateful_set};
 
 use super::super::ids::{CandidateId, ControllerId, List};
-use super::super::model::{Model, Rationed, count};
+use super::super::model::{AppliedQuota, Model, count};
 use super::{PodFate, Progress, Replacement, Retry, State};
 
 impl<'a> State<'a> {
@@ -72,7 +72,7 @@ impl<'a> State<'a> {
     /// Returns whether admission or a quota currently rejects a controller's new pod.
     pub fn creation_refused(&self, model: &Model<'a>, controller: ControllerId) -> bool {
         let creation = &model.controllers[controller].start.creation;
-        !self.admits_at_once(model, creation) || self.over_quota(model, controller).is_some()
+        !self.admits_during_grace(model, creation) || self.over_quota(model, controller).is_some()
     }
 
     /// Returns the reason if a quota currently rejects a controller's new pod.
@@ -84,7 +84,7 @@ impl<'a> State<'a> {
     }
 
     /// Returns the net change in a quota's usage since the snapshot.
-    pub fn charged(&self, model: &Model<'a>, rationed: &Rationed<'a>) -> Charge {
+    pub fn charged(&self, model: &Model<'a>, rationed: &AppliedQuota<'a>) -> Charge {
         let mut since = Charge::none();
         for replacement in &self.replacements {
             if replacement.replaces.is_some()
@@ -103,7 +103,7 @@ impl<'a> State<'a> {
     }
 
     /// Returns a controller's candidates that are terminating or deleted.
-    pub(super) fn lost(
+    pub(super) fn lost_pods(
         &self,
         model: &Model<'a>,
         controller: ControllerId,
@@ -118,7 +118,7 @@ impl<'a> State<'a> {
         let (judgement, _) = job::judgements(owner, !model.flags.disable_eviction);
         // A pod that was already terminating has already been counted.
         let lost = self
-            .lost(model, controller)
+            .lost_pods(model, controller)
             .filter(|index| !model.candidates[*index].pod.metadata.terminating());
         job::fails(owner, judgement, count(lost.count()))
     }
@@ -159,7 +159,7 @@ impl<'a> State<'a> {
             return None;
         }
         let gone = self
-            .lost(model, controller)
+            .lost_pods(model, controller)
             .filter(|index| replica_set::active(model.candidates[*index].pod));
         match (&entry.owner, entry.wanted) {
             // A StatefulSet decides per ordinal instead of by replica count.
@@ -169,7 +169,7 @@ impl<'a> State<'a> {
             }
             _ => {}
         }
-        self.lost(model, controller)
+        self.lost_pods(model, controller)
             .filter(|index| self.wanted_again(model, controller, *index))
             .filter(|index| !replaced[*index])
             .find(|index| match when {

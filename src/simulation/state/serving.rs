@@ -4,7 +4,7 @@ use crate::document::gap::Class;
 
 use super::super::api_call::ApiCall;
 use super::super::ids::{CandidateId, ControllerId, WebhookId};
-use super::super::model::{Alive, DeletionBlocker, Model};
+use super::super::model::{ComponentPods, DeletionBlocker, Model};
 use super::{PodFate, Progress, State, TerminationGrace};
 
 impl<'a> State<'a> {
@@ -13,7 +13,7 @@ impl<'a> State<'a> {
     }
 
     /// Returns whether at least one pod of a component is running.
-    pub(super) fn alive(&self, model: &Model<'a>, alive: &Alive) -> bool {
+    pub(super) fn is_running(&self, model: &Model<'a>, alive: &ComponentPods) -> bool {
         alive.others > 0
             || alive.unsure && !model.assume.worst(Class::Calls)
             || alive.candidates.iter().any(|candidate| self.stands(*candidate))
@@ -60,21 +60,22 @@ impl<'a> State<'a> {
             // race if the webhook's last pod is evicted later.
             DeletionBlocker::JobTracking => {
                 self.admits(model, update)
-                    || (self.admits_at_once(model, update) && model.throttled(entry.turn))
+                    || (self.admits_during_grace(model, update) && model.is_throttled(entry.turn))
             }
             DeletionBlocker::Deletion => self.admits_end(model, candidate),
             DeletionBlocker::Kueue { worker: true } => {
                 let both = [&model.kueue, &model.worker];
-                (both.iter().all(|alive| self.alive(model, alive)) && self.admits(model, update))
+                (both.iter().all(|alive| self.is_running(model, alive))
+                    && self.admits(model, update))
                     || (both.iter().all(|alive| self.still_works(model, alive))
-                        && self.admits_at_once(model, update)
-                        && model.throttled(entry.turn))
+                        && self.admits_during_grace(model, update)
+                        && model.is_throttled(entry.turn))
             }
             // Kueue removes its finalizer as soon as it sees the deletion, without waiting for the
             // pod to end (`pkg/controller/jobs/pod/pod_controller.go`, Load). It may therefore
             // succeed even if it is evicted in the same round.
             DeletionBlocker::Kueue { worker: false } => {
-                self.still_works(model, &model.kueue) && self.admits_at_once(model, update)
+                self.still_works(model, &model.kueue) && self.admits_during_grace(model, update)
             }
             DeletionBlocker::Unfamiliar(_) | DeletionBlocker::Overdue => self.others_act,
             DeletionBlocker::Nobody(_) | DeletionBlocker::Node => false,
@@ -82,14 +83,14 @@ impl<'a> State<'a> {
     }
 
     /// Returns whether a component is running, or is terminating in this round and may still work.
-    fn still_works(&self, model: &Model<'a>, alive: &Alive) -> bool {
-        self.alive(model, alive) || self.ends_now(&alive.candidates)
+    fn still_works(&self, model: &Model<'a>, alive: &ComponentPods) -> bool {
+        self.is_running(model, alive) || self.any_in_grace_period(&alive.candidates)
     }
 
     /// Returns whether the API server admits a request that immediately follows the evictions,
     /// while terminating webhook backends may still serve.
-    pub(super) fn admits_at_once(&self, model: &Model<'a>, call: &ApiCall) -> bool {
-        self.admits_where(model, call, |hook| self.lingering(model, hook))
+    pub(super) fn admits_during_grace(&self, model: &Model<'a>, call: &ApiCall) -> bool {
+        self.admits_where(model, call, |hook| self.has_terminating_backend(model, hook))
     }
 
     /// Returns whether the API server currently admits the binding of a controller's replacements.
@@ -98,18 +99,18 @@ impl<'a> State<'a> {
         match self.termination_grace {
             TerminationGrace::UntilCreated => self.admits(model, binding),
             TerminationGrace::No | TerminationGrace::UntilBound => {
-                self.admits_at_once(model, binding)
+                self.admits_during_grace(model, binding)
             }
         }
     }
 
     /// Returns whether a webhook has a backend that terminates in this round and may still serve.
-    pub(super) fn lingering(&self, model: &Model<'a>, hook: WebhookId) -> bool {
-        self.ends_now(answering(model, hook))
+    pub(super) fn has_terminating_backend(&self, model: &Model<'a>, hook: WebhookId) -> bool {
+        self.any_in_grace_period(webhook_candidates(model, hook))
     }
 
     /// Returns whether any of the candidates terminates in this round and may still work.
-    pub(super) fn ends_now(&self, candidates: &[CandidateId]) -> bool {
+    pub(super) fn any_in_grace_period(&self, candidates: &[CandidateId]) -> bool {
         let ends = |candidate: &CandidateId| matches!(self.fates[*candidate], PodFate::Terminating(round) if round == self.round);
         self.termination_grace != TerminationGrace::No && candidates.iter().any(ends)
     }
@@ -119,12 +120,13 @@ impl<'a> State<'a> {
     /// cannot.
     fn admits_end(&self, model: &Model<'a>, candidate: CandidateId) -> bool {
         self.admits_where(model, &model.candidates[candidate].removal.end, |hook| {
-            self.lingering(model, hook) && !answering(model, hook).contains(&candidate)
+            self.has_terminating_backend(model, hook)
+                && !webhook_candidates(model, hook).contains(&candidate)
         })
     }
 }
 
 /// Returns the candidates that serve a webhook.
-pub(super) fn answering<'c>(model: &'c Model<'_>, hook: WebhookId) -> &'c [CandidateId] {
+pub(super) fn webhook_candidates<'c>(model: &'c Model<'_>, hook: WebhookId) -> &'c [CandidateId] {
     model.hooks[hook].backend.map_or(&[], |backend| &model.backends[backend].candidates)
 }

@@ -16,10 +16,10 @@ use crate::gpustack::values::{
     tolerations_value,
 };
 
-pub use site::{ENOUGH, Site};
+pub use site::{MAX_USEFUL_NODES, Site};
 
 /// The key used to detect HA support. Charts without it can only set the worker's replicas.
-const BUDGET: &str = "worker.podDisruptionBudget";
+const WORKER_PDB_KEY: &str = "worker.podDisruptionBudget";
 /// The first Kubernetes minor version that supports `matchLabelKeys`.
 const MATCH_LABEL_KEYS_SINCE: u32 = 27;
 
@@ -45,11 +45,11 @@ impl From<Setting> for Line {
 
 /// Generates the values file for a cluster.
 pub fn generate(site: &Site) -> String {
-    text::write(&head(site), site.home, &lines(site))
+    text::write(&header_comments(site), site.home, &lines(site))
 }
 
 /// Returns the header comments of the generated file.
-fn head(site: &Site) -> Vec<String> {
+fn header_comments(site: &Site) -> Vec<String> {
     let nodes = match site.nodes {
         1 => "one node".to_owned(),
         nodes => format!("{nodes} nodes"),
@@ -61,7 +61,7 @@ fn head(site: &Site) -> Vec<String> {
             up its drain."
                 .to_owned(),
         );
-    } else if site.nodes <= ENOUGH {
+    } else if site.nodes <= MAX_USEFUL_NODES {
         said.push(
             "The worker and Kueue have a replica for every node: that of a drained one is \
             Pending until its uncordon."
@@ -71,7 +71,7 @@ fn head(site: &Site) -> Vec<String> {
     if !site.cordoned.is_empty() {
         said.push(format!("Counted though cordoned now: {}.", site.cordoned.join(", ")));
     }
-    if !site.reads(BUDGET) {
+    if !site.reads(WORKER_PDB_KEY) {
         let (minor, patch) = site.home.version.unwrap_or_default();
         said.push(format!(
             "The installed chart 0.{minor}.{patch} has no PDBs and no spreads: upgrade it, and \
@@ -83,14 +83,14 @@ fn head(site: &Site) -> Vec<String> {
 
 fn lines(site: &Site) -> Vec<Line> {
     let replicas = replicas(site);
-    if !site.reads(BUDGET) {
+    if !site.reads(WORKER_PDB_KEY) {
         return vec![replicas_setting(ComponentId::Worker, replicas).into()];
     }
     [worker(site), kueue(site), nfd(site), nfs(site), s3(site)].concat()
 }
 
 fn replicas(site: &Site) -> u32 {
-    site.nodes.clamp(1, ENOUGH).try_into().unwrap_or(1)
+    site.nodes.clamp(1, MAX_USEFUL_NODES).try_into().unwrap_or(1)
 }
 
 fn worker(site: &Site) -> Vec<Line> {
@@ -110,7 +110,7 @@ fn worker(site: &Site) -> Vec<Line> {
 
 fn kueue(site: &Site) -> Vec<Line> {
     let id = ComponentId::Kueue;
-    let (name, given) = name(site, "kueue.nameOverride", "kueue");
+    let (name, given) = component_name(site, "kueue.nameOverride", "kueue");
     let labels = [(NAME, name.as_str()), ("control-plane", "controller-manager")];
     let mut lines: Vec<Line> = given.into_iter().map(Line::from).collect();
     lines.push(replicas_setting(id, replicas(site)).into());
@@ -118,7 +118,7 @@ fn kueue(site: &Site) -> Vec<Line> {
     lines.extend(spread(
         site,
         id,
-        Some(labelled(&labels)),
+        Some(label_selector(&labels)),
         "The chart adds no selector here, and without one it would count no pod.",
     ));
     lines.extend(tolerations(site, id));
@@ -130,7 +130,7 @@ fn nfd(site: &Site) -> Vec<Line> {
     let mut lines = vec![replicas_setting(id, replicas(site)).into()];
     lines.extend(budget(site, id));
     if site.nodes > 1 {
-        let labels = labelled(&[(NAME, "node-feature-discovery"), ("role", "master")]);
+        let labels = label_selector(&[(NAME, "node-feature-discovery"), ("role", "master")]);
         let apart = affinity_setting(id, preferred_apart(labels));
         lines.extend(apart.map(|apart| {
             Line::because(
@@ -148,10 +148,11 @@ fn nfd(site: &Site) -> Vec<Line> {
 /// node and a rolling update needs a free one.
 fn nfs(site: &Site) -> Vec<Line> {
     let id = ComponentId::NfsController;
-    let (name, given) = name(site, "csi-driver-nfs.controller.name", "csi-nfs-controller");
+    let (name, given) =
+        component_name(site, "csi-driver-nfs.controller.name", "csi-nfs-controller");
     let spreads = site.spreads_nfs || id.info().spread_key.is_some_and(|key| site.reads(key));
     let several = site.nodes > 1 && spreads;
-    let rolls = site.nodes >= ENOUGH;
+    let rolls = site.nodes >= MAX_USEFUL_NODES;
     let why = match (several, rolls) {
         (true, true) => {
             "A second replica. Both bind the same port, so they need a node each, and an \
@@ -176,7 +177,7 @@ fn nfs(site: &Site) -> Vec<Line> {
         lines.extend(spread(
             site,
             id,
-            Some(labelled(&[("app", &name)])),
+            Some(label_selector(&[("app", &name)])),
             "Never leave this out with two replicas.",
         ));
     } else if spreads {
@@ -188,13 +189,13 @@ fn nfs(site: &Site) -> Vec<Line> {
 
 fn s3(site: &Site) -> Vec<Line> {
     let id = ComponentId::S3Controller;
-    let (name, given) = name(site, "csi-driver-s3.controller.name", "csi-s3-controller");
+    let (name, given) = component_name(site, "csi-driver-s3.controller.name", "csi-s3-controller");
     let several = site.nodes > 1;
     let mut lines: Vec<Line> = given.into_iter().map(Line::from).collect();
     lines.push(replicas_setting(id, if several { 2 } else { 1 }).into());
     lines.extend(strategy(id, several));
     if several {
-        let apart = affinity_setting(id, preferred_apart(labelled(&[("app", &name)])));
+        let apart = affinity_setting(id, preferred_apart(label_selector(&[("app", &name)])));
         lines.extend(apart.map(|apart| {
             Line::because(apart, "Without the nodeAffinity the chart would drop the rest, too.")
         }));
@@ -263,7 +264,7 @@ fn tolerations(site: &Site, id: ComponentId) -> Option<Line> {
 }
 
 /// Returns the name in a component's pod labels, and the installation's override of it, if any.
-fn name(site: &Site, key: &str, usual: &str) -> (String, Option<Setting>) {
+fn component_name(site: &Site, key: &str, usual: &str) -> (String, Option<Setting>) {
     let given = site.names.iter().find(|setting| setting.path == key).cloned();
     let name = match &given {
         Some(Setting { value: Value::Text(name), .. }) => name.as_str(),
@@ -272,6 +273,6 @@ fn name(site: &Site, key: &str, usual: &str) -> (String, Option<Setting>) {
     (name.to_owned(), given)
 }
 
-fn labelled(labels: &[(&str, &str)]) -> Value {
+fn label_selector(labels: &[(&str, &str)]) -> Value {
     selector(labels.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())))
 }

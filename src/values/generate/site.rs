@@ -13,7 +13,7 @@ use crate::gpustack::values::tolerations_value;
 use crate::kubernetes::scheduling::{self, Decision, NodeChoice};
 
 /// The node count above which the generated values no longer change.
-pub const ENOUGH: usize = 3;
+pub const MAX_USEFUL_NODES: usize = 3;
 
 /// The cluster in which the chart is, or will be, installed.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -38,7 +38,7 @@ pub struct Site {
 
 /// For each component with a configurable name: the pod label that holds the name, the values key
 /// that overrides it, and the default.
-const NAMES: [(ComponentId, &str, &str, &str); 3] = [
+const NAME_OVERRIDES: [(ComponentId, &str, &str, &str); 3] = [
     (ComponentId::Kueue, NAME, "kueue.nameOverride", "kueue"),
     (ComponentId::NfsController, "app", "csi-driver-nfs.controller.name", "csi-nfs-controller"),
     (ComponentId::S3Controller, "app", "csi-driver-s3.controller.name", "csi-s3-controller"),
@@ -56,8 +56,8 @@ impl Site {
     /// Fails if the nodes were not read.
     pub fn of(snapshot: &Snapshot, install: Option<&Install<'_>>) -> Result<Self, NotRead> {
         let ready: Vec<&Node> =
-            snapshot.nodes.all()?.iter().filter(|node| node.ready() && linux(node)).collect();
-        let (dedicated, nodes) = hosts(snapshot, &ready);
+            snapshot.nodes.all()?.iter().filter(|node| node.ready() && is_linux(node)).collect();
+        let (dedicated, nodes) = eligible_nodes(snapshot, &ready);
         let zones: BTreeSet<&str> = nodes
             .iter()
             .filter_map(|node| node.metadata.labels.text("topology.kubernetes.io/zone"))
@@ -73,7 +73,7 @@ impl Site {
             spreads_nfs: install
                 .and_then(|install| install.component(ComponentId::NfsController))
                 .is_some_and(|nfs| !nfs.spec.template.spec.topology_spread_constraints.is_empty()),
-            names: install.map(names).unwrap_or_default(),
+            names: install.map(name_overrides).unwrap_or_default(),
         })
     }
 
@@ -85,9 +85,9 @@ impl Site {
 
 /// Returns the nodes that can run replicas. If there are too few, also picks one taint to tolerate
 /// in order to get more.
-fn hosts<'a>(snapshot: &Snapshot, ready: &[&'a Node]) -> (Option<Taint>, Vec<&'a Node>) {
-    let plain = tolerating(snapshot, ready, None);
-    if plain.len() >= ENOUGH {
+fn eligible_nodes<'a>(snapshot: &Snapshot, ready: &[&'a Node]) -> (Option<Taint>, Vec<&'a Node>) {
+    let plain = schedulable_nodes(snapshot, ready, None);
+    if plain.len() >= MAX_USEFUL_NODES {
         return (None, plain);
     }
     let hard = |taint: &&Taint| {
@@ -96,12 +96,12 @@ fn hosts<'a>(snapshot: &Snapshot, ready: &[&'a Node]) -> (Option<Taint>, Vec<&'a
     let taints: BTreeSet<&Taint> =
         ready.iter().flat_map(|node| node.spec.taints.iter()).filter(hard).collect();
     let more = taints.into_iter().filter_map(|taint| {
-        let nodes = tolerating(snapshot, ready, Some(taint));
+        let nodes = schedulable_nodes(snapshot, ready, Some(taint));
         (nodes.len() > plain.len()).then_some((taint, nodes))
     });
     // Prefer taints that do not guard accelerator nodes, which are meant for other workloads.
     let spared = |taint: &Taint| {
-        !ready.iter().any(|node| accelerated(node) && node.spec.taints.contains(taint))
+        !ready.iter().any(|node| has_extended_resource(node) && node.spec.taints.contains(taint))
     };
     match more.max_by_key(|(taint, nodes)| (spared(taint), nodes.len())) {
         Some((taint, nodes)) => (Some(taint.clone()), nodes),
@@ -109,7 +109,7 @@ fn hosts<'a>(snapshot: &Snapshot, ready: &[&'a Node]) -> (Option<Taint>, Vec<&'a
     }
 }
 
-fn tolerating<'a>(
+fn schedulable_nodes<'a>(
     snapshot: &Snapshot,
     nodes: &[&'a Node],
     dedicated: Option<&Taint>,
@@ -121,17 +121,17 @@ fn tolerating<'a>(
     nodes.iter().filter(suits).copied().collect()
 }
 
-fn linux(node: &Node) -> bool {
+fn is_linux(node: &Node) -> bool {
     node.metadata.labels.text("kubernetes.io/os").is_none_or(|system| system == "linux")
 }
 
 /// Returns whether the node has an extended resource, recognized by its vendor prefix.
-fn accelerated(node: &Node) -> bool {
+fn has_extended_resource(node: &Node) -> bool {
     node.status.allocatable.keys().any(|resource| resource.contains('/'))
 }
 
-fn names(install: &Install<'_>) -> Vec<Setting> {
-    let given = NAMES.iter().filter_map(|(id, label, key, usual)| {
+fn name_overrides(install: &Install<'_>) -> Vec<Setting> {
+    let given = NAME_OVERRIDES.iter().filter_map(|(id, label, key, usual)| {
         let pods = &install.component(*id)?.spec.template.metadata.labels;
         let name = pods.text(label).filter(|name| name != usual)?;
         Some(Setting::new(key, name))

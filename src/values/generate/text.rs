@@ -6,11 +6,11 @@ use crate::text::harmless;
 use super::Line;
 
 /// Maximum width of a comment line.
-const COLUMNS: usize = 100;
+const MAX_COMMENT_WIDTH: usize = 100;
 
 /// Renders settings as nested YAML. Settings with a common parent key must be adjacent in `lines`.
 pub fn write(head: &[String], home: Home, lines: &[Line]) -> String {
-    let mut text: String = head.iter().map(|said| comment(said, "")).collect();
+    let mut text: String = head.iter().map(|said| render_comment(said, "")).collect();
     let mut open: Vec<String> = Vec::new();
     for Line { setting, why } in lines {
         let path = home.key(setting.path);
@@ -22,18 +22,20 @@ pub fn write(head: &[String], home: Home, lines: &[Line]) -> String {
             text.push_str(&format!("{gap}{}{key}:\n", "  ".repeat(depth)));
         }
         let indent = "  ".repeat(last);
-        text.extend(why.iter().map(|why| comment(why, &indent)));
-        text.push_str(&format!("{indent}{}:{}", keys[last], block(&setting.value, &indent)));
+        text.extend(why.iter().map(|why| render_comment(why, &indent)));
+        text.push_str(&format!("{indent}{}:{}", keys[last], render_value(&setting.value, &indent)));
         open = parents.iter().map(|key| (*key).to_owned()).collect();
     }
     text
 }
 
 /// Renders the part after a key's colon, either inline or as an indented block.
-fn block(value: &Value, indent: &str) -> String {
+fn render_value(value: &Value, indent: &str) -> String {
     let below = format!("{indent}  ");
     match value {
-        Value::Map(entries) if !entries.is_empty() => format!("\n{}", fields(entries, &below)),
+        Value::Map(entries) if !entries.is_empty() => {
+            format!("\n{}", render_fields(entries, &below))
+        }
         Value::List(items) if items.iter().any(|item| matches!(item, Value::Map(_))) => {
             format!("\n{}", items.iter().map(|item| list_item(item, &below)).collect::<String>())
         }
@@ -45,25 +47,25 @@ fn block(value: &Value, indent: &str) -> String {
 fn list_item(item: &Value, below: &str) -> String {
     match item {
         Value::Map(entries) => {
-            let text = fields(entries, &format!("{below}  "));
+            let text = render_fields(entries, &format!("{below}  "));
             format!("{below}- {}", text.trim_start())
         }
         other => format!("{below}- {}\n", flow(other)),
     }
 }
 
-fn fields(entries: &[(String, Value)], indent: &str) -> String {
+fn render_fields(entries: &[(String, Value)], indent: &str) -> String {
     let field = |(key, value): &(String, Value)| {
-        format!("{indent}{}:{}", quoted(key), block(value, indent))
+        format!("{indent}{}:{}", quoted(key), render_value(value, indent))
     };
     entries.iter().map(field).collect()
 }
 
-fn comment(text: &str, indent: &str) -> String {
+fn render_comment(text: &str, indent: &str) -> String {
     let mut lines = vec![String::new()];
     for word in harmless(text, false).split_whitespace() {
         match lines.last_mut() {
-            Some(line) if indent.len() + line.len() + word.len() + 3 <= COLUMNS => {
+            Some(line) if indent.len() + line.len() + word.len() + 3 <= MAX_COMMENT_WIDTH => {
                 line.push(' ');
                 line.push_str(word);
             }

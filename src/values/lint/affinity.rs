@@ -5,28 +5,28 @@ use crate::gpustack::components::ComponentId;
 use crate::gpustack::values::{affinity_setting, preferred_apart, selector};
 use crate::values::reader::{Data, Node};
 
-use super::spread::{Apart, apart, misses, own_selector};
+use super::spread::{Separation, node_separation, own_selector, term_mismatch};
 use super::{Chart, Fault, join};
 
 /// Appends the affinity faults to `found`.
 pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
-    if chart.runs(ComponentId::Worker) {
-        found.extend(worker(chart));
+    if chart.is_enabled(ComponentId::Worker) {
+        found.extend(replaced_worker_default(chart));
     }
     for id in [ComponentId::NfsController, ComponentId::S3Controller] {
-        if chart.runs(id) {
-            found.extend(driver(chart, id));
+        if chart.is_enabled(id) {
+            found.extend(csi_affinity_fault(chart, id));
         }
     }
     for id in chart.components().filter(|id| chart.replicas(*id) > 1) {
-        found.extend(strangers(chart, id));
+        found.extend(wrong_anti_affinity(chart, id));
     }
 }
 
 /// Reports an anti-affinity that does not select the component's own pods.
-fn strangers(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+fn wrong_anti_affinity(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let path = id.info().affinity_key?;
-    let entry = chart.get(path).filter(|entry| prints(id, &entry.value))?;
+    let entry = chart.get(path).filter(|entry| is_rendered(id, &entry.value))?;
     let apart = entry.value.find(&["podAntiAffinity"])?;
     let listed = |key: &str| apart.find(&[key]).map(Node::items).unwrap_or_default();
     let required = listed("requiredDuringSchedulingIgnoredDuringExecution").iter();
@@ -34,7 +34,7 @@ fn strangers(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let terms =
         required.chain(preferred.filter_map(|weighted| weighted.find(&["podAffinityTerm"])));
     // One matching term is enough, because the others may target other pods on purpose.
-    let missed: Option<Vec<_>> = terms.map(|term| misses(chart, id, term)).collect();
+    let missed: Option<Vec<_>> = terms.map(|term| term_mismatch(chart, id, term)).collect();
     let (at, what) = missed?.into_iter().next()?;
     let title = id.info().title;
     let fault = Fault::at(
@@ -43,35 +43,36 @@ fn strangers(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
         join(path, "podAntiAffinity"),
         format!("the anti-affinity does not mean {title}'s own pods: {what}"),
     );
-    let fault = fault.renders("the affinity as it is").so("it keeps no two replicas apart");
-    Some(fault.fix(format!("write `labelSelector: {}`", own_selector(chart, id))))
+    let fault =
+        fault.renders("the affinity as it is").consequence("it keeps no two replicas apart");
+    Some(fault.advice(format!("write `labelSelector: {}`", own_selector(chart, id))))
 }
 
 /// Returns whether the component's template renders the affinity. The CSI driver templates only do
 /// so if it contains `nodeSelectorTerms`.
-pub(super) fn prints(id: ComponentId, affinity: &Node) -> bool {
+pub(super) fn is_rendered(id: ComponentId, affinity: &Node) -> bool {
     let driver = matches!(id, ComponentId::NfsController | ComponentId::S3Controller);
-    !affinity.is_empty() && (!driver || says(affinity, "nodeSelectorTerms"))
+    !affinity.is_empty() && (!driver || contains_key(affinity, "nodeSelectorTerms"))
 }
 
 /// Returns whether `key` occurs at any depth in the value.
-fn says(node: &Node, key: &str) -> bool {
+fn contains_key(node: &Node, key: &str) -> bool {
     match &node.data {
         Data::Map(map) => {
-            map.entries.iter().any(|entry| entry.key == key || says(&entry.value, key))
+            map.entries.iter().any(|entry| entry.key == key || contains_key(&entry.value, key))
         }
-        Data::List(items) => items.iter().any(|item| says(item, key)),
+        Data::List(items) => items.iter().any(|item| contains_key(item, key)),
         _ => false,
     }
 }
 
 /// Reports a custom worker affinity that removes the default anti-affinity.
-fn worker(chart: &Chart<'_>) -> Option<Fault> {
+fn replaced_worker_default(chart: &Chart<'_>) -> Option<Fault> {
     let id = ComponentId::Worker;
     let entry = chart.get("worker.affinity").filter(|entry| !entry.value.is_empty())?;
     if chart.replicas(id) < 2
         || entry.value.find(&["podAntiAffinity"]).is_some()
-        || apart(chart, id) != Apart::No
+        || node_separation(chart, id) != Separation::No
     {
         return None;
     }
@@ -81,13 +82,16 @@ fn worker(chart: &Chart<'_>) -> Option<Fault> {
         "worker.affinity",
         "this replaces the worker's default podAntiAffinity",
     );
-    let fault =
-        fault.renders("this affinity alone").so("replicas may share a node, and be lost with it");
-    Some(fault.fix("add a podAntiAffinity, or spread them with worker.topologySpreadConstraints"))
+    let fault = fault
+        .renders("this affinity alone")
+        .consequence("replicas may share a node, and be lost with it");
+    Some(
+        fault.advice("add a podAntiAffinity, or spread them with worker.topologySpreadConstraints"),
+    )
 }
 
 /// Reports a CSI controller affinity that is dropped, overrides `runOnControlPlane`, or is missing.
-fn driver(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+fn csi_affinity_fault(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let info = id.info();
     let path = info.affinity_key?;
     let entry = chart.get(path).filter(|entry| !entry.value.is_empty());
@@ -99,7 +103,7 @@ fn driver(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let right =
         affinity_setting(id, preferred_apart(selector([("app".to_owned(), name.to_owned())])));
     if let Some(entry) = entry {
-        if !prints(id, &entry.value) {
+        if !is_rendered(id, &entry.value) {
             let message = format!("{} drops an affinity without nodeSelectorTerms", info.title);
             let fault = Fault::at(
                 Code::ValuesIgnoredKey,
@@ -107,39 +111,47 @@ fn driver(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
                 path,
                 format!("the template of {message}"),
             );
-            let fault =
-                fault.renders("no affinity").so("replicas may share a node, and be lost with it");
+            let fault = fault
+                .renders("no affinity")
+                .consequence("replicas may share a node, and be lost with it");
             return Some(
                 fault
-                    .fix("put a nodeAffinity that every node meets next to it: then both render")
-                    .set(right),
+                    .advice("put a nodeAffinity that every node meets next to it: then both render")
+                    .setting(right),
             );
         }
         let below = path.replace("affinity", "runOnControlPlane");
-        let on_control_plane = chart.get(&below).filter(|_| chart.switch(&below, false))?;
+        let on_control_plane = chart.get(&below).filter(|_| chart.flag(&below, false))?;
         let fault = Fault::at(
             Code::ValuesIgnoredKey,
             on_control_plane.at,
             below,
             "runOnControlPlane has no effect next to an affinity",
         );
-        let fault =
-            fault.renders("the affinity alone").so("the pods may run on any node that it allows");
+        let fault = fault
+            .renders("the affinity alone")
+            .consequence("the pods may run on any node that it allows");
         let key = join(path, "nodeAffinity");
         return Some(
-            fault.fix(format!("ask for the label node-role.kubernetes.io/control-plane in {key}")),
+            fault.advice(format!(
+                "ask for the label node-role.kubernetes.io/control-plane in {key}"
+            )),
         );
     }
     if id != ComponentId::S3Controller || chart.replicas(id) < 2 {
         return None;
     }
-    let (path, entry) = chart.latest(&[info.replicas_key])?;
+    let (path, entry) = chart.entry_to_report(&[info.replicas_key])?;
     let fault = Fault::at(
         Code::ValuesNoNodeRedundancy,
         entry.at,
         path,
         "nothing keeps the S3 CSI controller's replicas on different nodes",
     );
-    let fault = fault.renders("no affinity").so("one drain may take all of them");
-    Some(fault.fix("add an anti-affinity, next to a nodeAffinity that every node meets").set(right))
+    let fault = fault.renders("no affinity").consequence("one drain may take all of them");
+    Some(
+        fault
+            .advice("add an anti-affinity, next to a nodeAffinity that every node meets")
+            .setting(right),
+    )
 }

@@ -8,10 +8,11 @@ use crate::values::chart::Of;
 use super::{Chart, Fault};
 
 /// Subcharts of the operator chart that the GPUStack chart does not include directly.
-const CHARTS: [&str; 4] = ["kueue", "node-feature-discovery", "csi-driver-nfs", "csi-driver-s3"];
+const OPERATOR_SUBCHARTS: [&str; 4] =
+    ["kueue", "node-feature-discovery", "csi-driver-nfs", "csi-driver-s3"];
 
 /// Keys of the operator's worker that the GPUStack chart's worker DaemonSets do not have.
-const WORKER: [&str; 4] =
+const OPERATOR_WORKER_KEYS: [&str; 4] =
     ["replicas", "podDisruptionBudget", "strategyType", "topologySpreadConstraints"];
 
 /// Returns the misplaced keys. Other parent charts are skipped, because their keys are unknown.
@@ -20,20 +21,24 @@ pub fn faults(chart: &Chart<'_>) -> Vec<Fault> {
     if release.of != Of::Gpustack {
         return Vec::new();
     }
-    let top = release.beside.entries.iter().filter(|entry| CHARTS.contains(&entry.key.as_str()));
+    let top = release
+        .beside
+        .entries
+        .iter()
+        .filter(|entry| OPERATOR_SUBCHARTS.contains(&entry.key.as_str()));
     let top = top.map(|entry| (Code::ValuesUnknownKey, entry, entry.key.clone()));
     let worker = release.beside.get("worker").and_then(|entry| entry.value.map());
     let worker = worker.map(|map| map.entries.as_slice()).unwrap_or_default().iter();
     let worker = worker
-        .filter(|entry| WORKER.contains(&entry.key.as_str()))
+        .filter(|entry| OPERATOR_WORKER_KEYS.contains(&entry.key.as_str()))
         .map(|entry| (Code::ValuesWrongKey, entry, format!("worker.{}", entry.key)));
     let told = top.chain(worker).map(|(code, entry, path)| {
         let meant = format!("{CARRIED_BELOW}{path}");
         let message = format!("GPUStack's chart does not read `{path}`, but `{meant}`");
         Fault::at(code, entry.at, path, message)
             .renders("the operator's defaults")
-            .so("it has no effect")
-            .fix(format!("move it to `{meant}`"))
+            .consequence("it has no effect")
+            .advice(format!("move it to `{meant}`"))
     });
     told.collect()
 }

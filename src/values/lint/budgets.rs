@@ -10,15 +10,19 @@ use super::{Chart, Edit, Fault};
 
 /// Appends the PDB faults to `found`.
 pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
-    found.extend(chart.components().filter_map(|id| fault(chart, id).or_else(|| none(chart, id))));
+    found.extend(
+        chart
+            .components()
+            .filter_map(|id| invalid_or_blocking_pdb(chart, id).or_else(|| missing_pdb(chart, id))),
+    );
 }
 
 /// Reports multiple replicas without a PDB, which a drain may evict all at once.
-fn none(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
-    let keys = keys(id).filter(|_| id != ComponentId::NfdGc)?;
+fn missing_pdb(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+    let keys = pdb_keys(id).filter(|_| id != ComponentId::NfdGc)?;
     let info = id.info();
     let replicas = chart.replicas(id);
-    if replicas < 2 || chart.switch(keys.switch, false) || chart.nodes(id).is_some_and(|n| n < 2) {
+    if replicas < 2 || chart.flag(keys.switch, false) || chart.nodes(id).is_some_and(|n| n < 2) {
         return None;
     }
     let (budget, _) = keys.switch.rsplit_once('.')?;
@@ -35,25 +39,25 @@ fn none(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     {
         return None;
     }
-    let (path, entry) = chart.latest(&[keys.switch, info.replicas_key])?;
+    let (path, entry) = chart.entry_to_report(&[keys.switch, info.replicas_key])?;
     let message = format!("no PDB guards the {replicas} replicas of {}", info.title);
     let fault = Fault::at(Code::PdbMissing, entry.at, path, message);
-    let fault = fault.renders("no PDB").so("a drain may take every replica together");
+    let fault = fault.renders("no PDB").consequence("a drain may take every replica together");
     let right = budget_setting(id, u32::try_from(replicas - 1).ok()?);
-    let fault = fault.fix("allow one eviction at a time").set(right);
+    let fault = fault.advice("allow one eviction at a time").setting(right);
     // Use the same severities as `verify`.
     Some(if matches!(id, ComponentId::Worker | ComponentId::Kueue) { fault } else { fault.info() })
 }
 
 /// The values paths of a component's PDB settings.
-struct Keys {
+struct PdbKeys {
     switch: &'static str,
     min: &'static str,
     max: &'static str,
 }
 
-fn keys(id: ComponentId) -> Option<Keys> {
-    let keys = |switch, min, max| Some(Keys { switch, min, max });
+fn pdb_keys(id: ComponentId) -> Option<PdbKeys> {
+    let keys = |switch, min, max| Some(PdbKeys { switch, min, max });
     match id {
         ComponentId::Worker => keys(
             "worker.podDisruptionBudget.enabled",
@@ -80,11 +84,11 @@ fn keys(id: ComponentId) -> Option<Keys> {
 }
 
 /// Reports an enabled PDB that is invalid or never allows an eviction.
-fn fault(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
-    let keys = keys(id)?;
+fn invalid_or_blocking_pdb(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+    let keys = pdb_keys(id)?;
     let info = id.info();
     let title = info.title;
-    if !chart.switch(keys.switch, false) {
+    if !chart.flag(keys.switch, false) {
         return None;
     }
     // NFD's template renders the whole map, while the others render only `minAvailable`.
@@ -95,7 +99,7 @@ fn fault(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let blocks = "every drain of a node with one of them hangs, until the PDB is changed";
     let wanted = match (min.map(|entry| &entry.value), max) {
         (Some(Node { data: Data::Null, .. }), Some(max)) => {
-            let left = amount(&max.value, replicas)?;
+            let left = resolve_replicas(&max.value, replicas)?;
             if left > 0 {
                 return None;
             }
@@ -109,12 +113,13 @@ fn fault(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
                 format!("without minAvailable {title}'s PDB never allows an eviction"),
             );
             let right = u32::try_from(replicas - 1).unwrap_or_default().max(1);
-            let fault =
-                fault.renders("a PDB with neither minAvailable nor maxUnavailable").so(blocks);
+            let fault = fault
+                .renders("a PDB with neither minAvailable nor maxUnavailable")
+                .consequence(blocks);
             return Some(
                 fault
-                    .fix("give a number below the replicas")
-                    .set(Some(Setting::new(keys.min, right))),
+                    .advice("give a number below the replicas")
+                    .setting(Some(Setting::new(keys.min, right))),
             );
         }
         (_, Some(max)) => {
@@ -126,22 +131,22 @@ fn fault(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
             );
             let fault = fault
                 .renders("both")
-                .so("the API server rejects the PDB, and the install or upgrade fails");
-            return Some(fault.fix("write `minAvailable: null` next to it"));
+                .consequence("the API server rejects the PDB, and the install or upgrade fails");
+            return Some(fault.advice("write `minAvailable: null` next to it"));
         }
-        (Some(value), None) => match amount(value, replicas) {
+        (Some(value), None) => match resolve_replicas(value, replicas) {
             Some(_) if nfd && value.text().is_some_and(|text| !text.ends_with('%')) => {
-                return Some(quoted(min?, keys.min));
+                return Some(quoted_number(min?, keys.min));
             }
             Some(wanted) => wanted,
-            None => return Some(refused(min?, keys.min)),
+            None => return Some(invalid_amount(min?, keys.min)),
         },
         (None, None) => 1,
     };
     if wanted < replicas || replicas == 0 {
         return None;
     }
-    let (path, entry) = chart.latest(&[keys.min, info.replicas_key, keys.switch])?;
+    let (path, entry) = chart.entry_to_report(&[keys.min, info.replicas_key, keys.switch])?;
     let fault = Fault::at(
         Code::ValuesBudgetBlocks,
         entry.at,
@@ -151,19 +156,19 @@ fn fault(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
                 eviction"
         ),
     );
-    let fault = fault.renders(format!("minAvailable {wanted} for {replicas}")).so(blocks);
+    let fault = fault.renders(format!("minAvailable {wanted} for {replicas}")).consequence(blocks);
     Some(if replicas == 1 {
         let off = Setting::new(keys.switch, false);
-        fault.fix("switch the PDB off, or run more replicas").set(Some(off))
+        fault.advice("switch the PDB off, or run more replicas").setting(Some(off))
     } else {
         let right = Setting::new(keys.min, u32::try_from(replicas - 1).unwrap_or_default());
-        fault.fix("allow one eviction at a time").set(Some(right))
+        fault.advice("allow one eviction at a time").setting(Some(right))
     })
 }
 
 /// Resolves an integer or a percentage to a number of replicas. Percentages round up
 /// (`k8s.io/apimachinery/pkg/util/intstr`).
-fn amount(value: &Node, replicas: i64) -> Option<i64> {
+fn resolve_replicas(value: &Node, replicas: i64) -> Option<i64> {
     let text = match value.count() {
         Some(count) => return Some(count),
         None => value.text()?,
@@ -179,7 +184,7 @@ fn amount(value: &Node, replicas: i64) -> Option<i64> {
 }
 
 /// Reports a quoted number, which NFD's template renders as a string.
-fn quoted(entry: &crate::values::reader::Entry, path: &str) -> Fault {
+fn quoted_number(entry: &crate::values::reader::Entry, path: &str) -> Fault {
     let text = entry.value.text().unwrap_or_default();
     let fault = Fault::at(
         Code::ValuesType,
@@ -189,13 +194,13 @@ fn quoted(entry: &crate::values::reader::Entry, path: &str) -> Fault {
     );
     let fault = fault
         .renders(format!("minAvailable: \"{text}\""))
-        .so("the API server rejects the PDB, and the install or upgrade fails");
+        .consequence("the API server rejects the PDB, and the install or upgrade fails");
     fault
-        .fix(format!("write `{}: {text}`", entry.key))
+        .advice(format!("write `{}: {text}`", entry.key))
         .edit(Some(Edit { at: entry.value.at, text: text.to_owned() }))
 }
 
-fn refused(entry: &crate::values::reader::Entry, path: &str) -> Fault {
+fn invalid_amount(entry: &crate::values::reader::Entry, path: &str) -> Fault {
     let fault = Fault::at(
         Code::ValuesRefused,
         entry.at,
@@ -203,6 +208,6 @@ fn refused(entry: &crate::values::reader::Entry, path: &str) -> Fault {
         format!("`{}` takes a whole number or a percentage such as 50%", entry.key),
     );
     fault
-        .so("the API server rejects the PDB, and the install or upgrade fails")
-        .fix("write the number of replicas that have to stay")
+        .consequence("the API server rejects the PDB, and the install or upgrade fails")
+        .advice("write the number of replicas that have to stay")
 }

@@ -4,26 +4,26 @@
 use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
 use crate::values::reader::{Data, Entry, Node, Values};
-use crate::values::source::{Source, Spot};
+use crate::values::source::{Source, Span};
 
-use super::{Chart, Fault, and};
+use super::{Chart, Fault, join_with_and};
 
-const PATH: &str = "kueue.managerConfig.controllerManagerConfigYaml";
+const CONFIG_KEY: &str = "kueue.managerConfig.controllerManagerConfigYaml";
 
 /// The integrations that Kueue needs in order to manage pods.
 const FRAMEWORKS: [&str; 3] = ["pod", "deployment", "statefulset"];
 
 /// Appends the Kueue and leader election faults to `found`.
 pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
-    if let Some(entry) = chart.get(PATH).filter(|_| chart.runs(ComponentId::Kueue))
+    if let Some(entry) = chart.get(CONFIG_KEY).filter(|_| chart.is_enabled(ComponentId::Kueue))
         && let Some(text) = entry.value.text()
     {
-        configuration(chart, entry, text, found);
+        check_configuration(chart, entry, text, found);
     }
-    found.extend(worker(chart));
+    found.extend(worker_election_fault(chart));
 }
 
-fn configuration(chart: &Chart<'_>, entry: &Entry, text: &str, found: &mut Vec<Fault>) {
+fn check_configuration(chart: &Chart<'_>, entry: &Entry, text: &str, found: &mut Vec<Fault>) {
     let config = match Values::plain(Source::text("it", text)) {
         Ok(config) => config,
         Err(error) => {
@@ -67,35 +67,35 @@ fn configuration(chart: &Chart<'_>, entry: &Entry, text: &str, found: &mut Vec<F
         let fault = Fault::at(
             Code::ValuesReplacesDefault,
             entry.at,
-            PATH,
+            CONFIG_KEY,
             format!(
                 "this replaces all of Kueue's configuration, and lacks the chart's {}",
-                and(&lost)
+                join_with_and(&lost)
             ),
         );
         let fault = fault
             .renders("this text alone")
-            .so("workloads stay inadmissible, or pods are not managed at all");
-        found.push(fault.fix("start from the chart's own text: helm show values"));
+            .consequence("workloads stay inadmissible, or pods are not managed at all");
+        found.push(fault.advice("start from the chart's own text: helm show values"));
     }
     if let Some(elect) = config
         .get("leaderElection.leaderElect")
         .filter(|elect| elect.value.data == Data::Flag(false))
     {
-        let at = within(chart, entry, &config.sources[0], elect.at);
-        found.extend(not_elected(chart, ComponentId::Kueue, at, PATH));
+        let at = span_in_file(chart, entry, &config.sources[0], elect.at);
+        found.extend(election_disabled(chart, ComponentId::Kueue, at, CONFIG_KEY));
     }
 }
 
 /// Builds the fault for a configuration that Kueue cannot load.
 fn invalid_configuration(entry: &Entry, message: String) -> Fault {
-    Fault::at(Code::ValuesRefused, entry.at, PATH, message)
-        .so("Kueue does not start, and no pod of its namespaces can be created")
-        .fix("start from the chart's own text: helm show values")
+    Fault::at(Code::ValuesRefused, entry.at, CONFIG_KEY, message)
+        .consequence("Kueue does not start, and no pod of its namespaces can be created")
+        .advice("start from the chart's own text: helm show values")
 }
 
 /// Maps a span in an embedded block scalar to the file. Falls back to the span of its key.
-fn within(chart: &Chart<'_>, entry: &Entry, inner: &Source, at: Spot) -> Spot {
+fn span_in_file(chart: &Chart<'_>, entry: &Entry, inner: &Source, at: Span) -> Span {
     let source = &chart.values.sources[entry.at.file];
     let excerpt = inner.excerpt(at.start, at.end);
     let key = source.excerpt(entry.at.start, entry.at.start).line;
@@ -106,24 +106,25 @@ fn within(chart: &Chart<'_>, entry: &Entry, inner: &Source, at: Spot) -> Spot {
         if index + 1 >= key + excerpt.line && text == excerpt.text.trim() {
             let indent = |text: &str| text.len() - text.trim_start().len();
             let begin = start + indent(line) + excerpt.marked.start - indent(&excerpt.text);
-            return Spot { start: begin, end: begin + excerpt.marked.len(), ..entry.at };
+            return Span { start: begin, end: begin + excerpt.marked.len(), ..entry.at };
         }
         start += line.len();
     }
     entry.at
 }
 
-fn worker(chart: &Chart<'_>) -> Option<Fault> {
-    let arguments = chart.get("worker.extraArgs").filter(|_| chart.runs(ComponentId::Worker))?;
+fn worker_election_fault(chart: &Chart<'_>) -> Option<Fault> {
+    let arguments =
+        chart.get("worker.extraArgs").filter(|_| chart.is_enabled(ComponentId::Worker))?;
     let off = |item: &&Node| {
         item.text().is_some_and(|text| text.trim_start_matches('-') == "kube-leader-election=false")
     };
     let item = arguments.value.items().iter().find(off)?;
-    not_elected(chart, ComponentId::Worker, item.at, "worker.extraArgs")
+    election_disabled(chart, ComponentId::Worker, item.at, "worker.extraArgs")
 }
 
 /// Reports disabled leader election, unless there is only one replica.
-fn not_elected(chart: &Chart<'_>, id: ComponentId, at: Spot, path: &str) -> Option<Fault> {
+fn election_disabled(chart: &Chart<'_>, id: ComponentId, at: Span, path: &str) -> Option<Fault> {
     if chart.replicas(id) < 2 {
         return None;
     }
@@ -135,6 +136,6 @@ fn not_elected(chart: &Chart<'_>, id: ComponentId, at: Spot, path: &str) -> Opti
     );
     let fault = fault
         .renders("as written")
-        .so("all replicas reconcile together, and undo each other's work");
-    Some(fault.fix("remove it: it elects by default"))
+        .consequence("all replicas reconcile together, and undo each other's work");
+    Some(fault.advice("remove it: it elects by default"))
 }

@@ -26,7 +26,7 @@ use crate::kubernetes::scheduling::{self, Decision, NodeChoice};
 
 use super::keys;
 use super::reader::{Data, Entry, Node, Values};
-use super::source::Spot;
+use super::source::Span;
 
 /// A problem that the linter found in the values.
 #[derive(Clone, Debug, PartialEq)]
@@ -34,7 +34,7 @@ pub struct Fault {
     pub code: Code,
     pub severity: Severity,
     /// The location in the input files.
-    pub at: Spot,
+    pub at: Span,
     /// The dotted path of the key.
     pub path: String,
     /// A one-sentence description of the problem.
@@ -54,7 +54,7 @@ pub struct Fault {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Edit {
     /// The span to replace.
-    pub at: Spot,
+    pub at: Span,
     /// The replacement text.
     pub text: String,
 }
@@ -114,7 +114,7 @@ pub fn lint(chart: &Chart<'_>) -> Vec<Fault> {
     let solid = |edit: &Edit| chart.values.solid.contains(&edit.at);
     for fault in &mut found {
         fault.edits.retain(|edit| !solid(edit));
-        fault.settle(chart.values.release.home);
+        fault.add_subchart_prefix(chart.values.release.home);
     }
     found.extend(beside::faults(chart));
     found.sort_by_key(|fault| fault.at);
@@ -122,7 +122,7 @@ pub fn lint(chart: &Chart<'_>) -> Vec<Fault> {
 }
 
 /// Adds the subchart prefix to each values key that `text` mentions.
-fn settled(text: &str, home: Home) -> String {
+fn prefix_keys(text: &str, home: Home) -> String {
     text.split(' ').map(|word| prefix_key(word, home)).collect::<Vec<_>>().join(" ")
 }
 
@@ -138,19 +138,19 @@ fn prefix_key(word: &str, home: Home) -> String {
 
 impl Fault {
     /// Adds the subchart prefix to the keys in the fault, if the operator is a subchart.
-    fn settle(&mut self, home: Home) {
+    fn add_subchart_prefix(&mut self, home: Home) {
         if home.below.is_empty() {
             return;
         }
         for text in [&mut self.message, &mut self.advice] {
-            *text = settled(text, home);
+            *text = prefix_keys(text, home);
         }
         self.path = home.key(&self.path);
         self.setting = self.setting.take().map(|setting| home.key(&setting));
     }
 
     /// Creates a fault at a key, with the default severity for its code.
-    fn at(code: Code, at: Spot, path: impl Into<String>, message: impl Into<String>) -> Self {
+    fn at(code: Code, at: Span, path: impl Into<String>, message: impl Into<String>) -> Self {
         let severity = match code {
             Code::ValuesBudgetBlocks
             | Code::ValuesType
@@ -183,17 +183,17 @@ impl Fault {
         Self { renders, ..self }
     }
 
-    fn so(self, what: impl Into<String>) -> Self {
+    fn consequence(self, what: impl Into<String>) -> Self {
         let consequence = what.into();
         Self { consequence, ..self }
     }
 
-    fn fix(self, what: impl Into<String>) -> Self {
+    fn advice(self, what: impl Into<String>) -> Self {
         let advice = what.into();
         Self { advice, ..self }
     }
 
-    fn set(self, setting: Option<Setting>) -> Self {
+    fn setting(self, setting: Option<Setting>) -> Self {
         let setting = setting.map(|setting| setting.to_string());
         Self { setting, ..self }
     }
@@ -211,7 +211,7 @@ impl<'a> Chart<'a> {
     }
 
     /// Returns a boolean value, or `default` if it is not set.
-    fn switch(&self, path: &str, default: bool) -> bool {
+    fn flag(&self, path: &str, default: bool) -> bool {
         match self.get(path).map(|entry| &entry.value.data) {
             Some(Data::Flag(flag)) => *flag,
             // A quoted boolean is reported as a type error, so use the intended value here.
@@ -221,29 +221,29 @@ impl<'a> Chart<'a> {
     }
 
     /// Returns whether the component is enabled.
-    fn runs(&self, id: ComponentId) -> bool {
+    fn is_enabled(&self, id: ComponentId) -> bool {
         match id {
-            ComponentId::Worker => self.switch("worker.enabled", true),
-            ComponentId::Kueue => self.switch("kueue.enabled", true),
+            ComponentId::Worker => self.flag("worker.enabled", true),
+            ComponentId::Kueue => self.flag("kueue.enabled", true),
             ComponentId::NfdMaster => {
-                self.switch("node-feature-discovery.enabled", true)
-                    && self.switch("node-feature-discovery.master.enable", true)
+                self.flag("node-feature-discovery.enabled", true)
+                    && self.flag("node-feature-discovery.master.enable", true)
             }
             ComponentId::NfdGc => {
-                self.switch("node-feature-discovery.enabled", true)
-                    && self.switch("node-feature-discovery.gc.enable", true)
+                self.flag("node-feature-discovery.enabled", true)
+                    && self.flag("node-feature-discovery.gc.enable", true)
             }
-            ComponentId::NfsController => self.switch("csi-driver-nfs.enabled", true),
-            ComponentId::S3Controller => self.switch("csi-driver-s3.enabled", true),
+            ComponentId::NfsController => self.flag("csi-driver-nfs.enabled", true),
+            ComponentId::S3Controller => self.flag("csi-driver-s3.enabled", true),
             ComponentId::SnapshotController => {
-                self.switch("csi-driver-nfs.externalSnapshotter.enabled", false)
+                self.flag("csi-driver-nfs.externalSnapshotter.enabled", false)
             }
         }
     }
 
     /// Returns the enabled components.
     fn components(&self) -> impl Iterator<Item = ComponentId> {
-        ComponentId::ALL.iter().copied().filter(|id| self.runs(*id))
+        ComponentId::ALL.iter().copied().filter(|id| self.is_enabled(*id))
     }
 
     /// Returns the component's configured replica count.
@@ -260,9 +260,9 @@ impl<'a> Chart<'a> {
             Nodes::Unknown => return None,
             Nodes::Count(count) => count,
             Nodes::Of(snapshot) => {
-                let spec = self.pod(id)?;
+                let spec = self.pod_spec(id)?;
                 let choice = NodeChoice::of(&spec);
-                let keys = self.domains(id);
+                let keys = self.required_topology_keys(id);
                 let placed = |node: &&objects::Node| {
                     keys.iter().all(|key| node.metadata.labels.contains_key(*key))
                 };
@@ -277,7 +277,7 @@ impl<'a> Chart<'a> {
     }
 
     /// Returns the node labels that the component's hard spread constraints require.
-    fn domains(&self, id: ComponentId) -> Vec<&'a str> {
+    fn required_topology_keys(&self, id: ComponentId) -> Vec<&'a str> {
         let stated = id.info().spread_key.and_then(|path| self.get(path));
         let constraints = stated.map(|entry| entry.value.items()).unwrap_or_default().iter();
         let text = |item: &'a Node, key: &str| item.find(&[key]).and_then(Node::text);
@@ -289,7 +289,7 @@ impl<'a> Chart<'a> {
     }
 
     /// Builds a pod spec with the component's node selector, tolerations and node affinity.
-    fn pod(&self, id: ComponentId) -> Option<PodSpec> {
+    fn pod_spec(&self, id: ComponentId) -> Option<PodSpec> {
         let written =
             |path: &str| self.get(path).map(|entry| &entry.value).filter(|value| !value.is_empty());
         let info = id.info();
@@ -316,7 +316,7 @@ impl<'a> Chart<'a> {
 
     /// Picks the entry to report among several that cause a fault together: the one in the latest
     /// file, with ties going to the first in `paths`.
-    fn latest(&self, paths: &[&'a str]) -> Option<(&'a str, &'a Entry)> {
+    fn entry_to_report(&self, paths: &[&'a str]) -> Option<(&'a str, &'a Entry)> {
         let stated = paths.iter().filter_map(|path| Some((*path, self.get(path)?)));
         stated.rev().max_by_key(|(_, entry)| entry.at.file)
     }
@@ -328,7 +328,7 @@ fn join(path: &str, key: &str) -> String {
 }
 
 /// Formats names as "a, b and c".
-fn and(names: &[&str]) -> String {
+fn join_with_and(names: &[&str]) -> String {
     match names {
         [] => String::new(),
         [one] => (*one).to_owned(),

@@ -6,7 +6,7 @@ use crate::gpustack::install;
 use crate::gpustack::setting::Setting;
 use crate::gpustack::values::{replicas_setting, selector, spread_setting};
 
-use super::spread::{Apart, apart};
+use super::spread::{Separation, node_separation};
 use super::{Chart, Fault, Nodes};
 
 const NFS: ComponentId = ComponentId::NfsController;
@@ -15,34 +15,37 @@ const NFS: ComponentId = ComponentId::NfsController;
 pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
     for id in chart.components() {
         found.extend(
-            negative(chart, id).or_else(|| nowhere(chart, id)).or_else(|| too_many(chart, id)),
+            negative_replicas(chart, id)
+                .or_else(|| no_eligible_node(chart, id))
+                .or_else(|| too_many_replicas(chart, id)),
         );
-        found.extend(recreate(chart, id));
+        found.extend(recreate_strategy(chart, id));
     }
     found.extend(called_by_address(chart));
-    if chart.runs(NFS) {
-        found.extend(shared_port(chart).or_else(|| surge(chart)));
-        found.extend(health_ports(chart));
+    if chart.is_enabled(NFS) {
+        found.extend(replica_port_collision(chart).or_else(|| surge_port_collision(chart)));
+        found.extend(health_port_collision(chart));
     }
 }
 
-fn negative(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+fn negative_replicas(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let path = id.info().replicas_key;
     let entry = chart.get(path).filter(|_| chart.replicas(id) < 0)?;
     let fault =
         Fault::at(Code::ValuesRefused, entry.at, path, "there cannot be fewer than 0 replicas");
-    let fault = fault.so("the API server rejects the Deployment, and the install or upgrade fails");
-    Some(fault.fix("write 1 or more"))
+    let fault = fault
+        .consequence("the API server rejects the Deployment, and the install or upgrade fails");
+    Some(fault.advice("write 1 or more"))
 }
 
 /// Reports a component that no node can run.
-fn nowhere(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+fn no_eligible_node(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let info = id.info();
     if chart.nodes(id)? > 0 || chart.replicas(id) < 1 {
         return None;
     }
     let Nodes::Of(snapshot) = chart.nodes else { return None };
-    let keys = chart.domains(id);
+    let keys = chart.required_topology_keys(id);
     let mut nodes = snapshot.nodes.seen().iter();
     let spread = info.spread_key.filter(|_| {
         !nodes.any(|node| keys.iter().all(|key| node.metadata.labels.contains_key(*key)))
@@ -63,49 +66,50 @@ fn nowhere(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
         path,
         format!("no node takes {}'s pods", info.title),
     );
-    let fault = fault.renders("as written").so("all of them stay Pending");
-    Some(fault.fix("ask for what a node has, or label the nodes that it is meant for"))
+    let fault = fault.renders("as written").consequence("all of them stay Pending");
+    Some(fault.advice("ask for what a node has, or label the nodes that it is meant for"))
 }
 
 /// Reports more replicas than there are nodes to spread them over, or than the component supports.
-fn too_many(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+fn too_many_replicas(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let info = id.info();
     let wanted = chart.replicas(id);
     if id == ComponentId::NfdGc && wanted > 1 {
-        let (path, entry) = chart.latest(&[info.replicas_key])?;
+        let (path, entry) = chart.entry_to_report(&[info.replicas_key])?;
         let fault = Fault::at(
             Code::ValuesTooManyReplicas,
             entry.at,
             path,
             "the NFD garbage collector elects no leader, so that all replicas collect",
         );
-        let fault =
-            fault.renders(format!("{wanted} replicas")).so("they do the same work side by side");
-        return Some(fault.fix("run one").set(Some(replicas_setting(id, 1))));
+        let fault = fault
+            .renders(format!("{wanted} replicas"))
+            .consequence("they do the same work side by side");
+        return Some(fault.advice("run one").setting(Some(replicas_setting(id, 1))));
     }
     let nodes = chart.nodes(id)?;
-    if wanted <= nodes.max(1) || apart(chart, id) != Apart::Surely {
+    if wanted <= nodes.max(1) || node_separation(chart, id) != Separation::Enforced {
         return None;
     }
     let keys: Vec<&str> =
         [Some(info.replicas_key), info.spread_key].into_iter().flatten().collect();
-    let (path, entry) = chart.latest(&keys)?;
+    let (path, entry) = chart.entry_to_report(&keys)?;
     let fault = Fault::at(
         Code::ValuesTooManyReplicas,
         entry.at,
         path,
         format!("{wanted} replicas cannot each have a node of their own: {nodes} can run them"),
     );
-    let fault = fault.renders("as written").so(format!(
+    let fault = fault.renders("as written").consequence(format!(
         "{} of {}'s pods must share a node, or stay Pending where a rule forbids that",
         wanted - nodes,
         info.title
     ));
     let right = u32::try_from(nodes.max(1)).ok()?;
-    let fault = fault.fix(
+    let fault = fault.advice(
         "run as many as there are nodes, or make the constraint a preference (ScheduleAnyway)",
     );
-    Some(fault.set(Some(replicas_setting(id, right))))
+    Some(fault.setting(Some(replicas_setting(id, right))))
 }
 
 /// Reports extra worker replicas if the cluster calls the worker at one external address, so that
@@ -119,12 +123,12 @@ fn called_by_address(chart: &Chart<'_>) -> Option<Fault> {
     }
     let message = "this cluster calls the worker by one address, which no values change";
     let fault = Fault::at(Code::WebhookSingleEndpoint, entry.at, key, message);
-    let fault = fault.renders("as written").so("the other replicas get no requests");
-    Some(fault.fix("run one").set(Some(replicas_setting(ComponentId::Worker, 1))))
+    let fault = fault.renders("as written").consequence("the other replicas get no requests");
+    Some(fault.advice("run one").setting(Some(replicas_setting(ComponentId::Worker, 1))))
 }
 
 /// Reports a `Recreate` strategy, which stops all replicas during an upgrade.
-fn recreate(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+fn recreate_strategy(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let info = id.info();
     let key = info.strategy_key?;
     let strategy = chart.get(key).and_then(|entry| entry.value.text()).unwrap_or("Recreate");
@@ -132,7 +136,7 @@ fn recreate(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     if wanted < 2 || !strategy.eq_ignore_ascii_case("Recreate") {
         return None;
     }
-    let (path, entry) = chart.latest(&[key, info.replicas_key])?;
+    let (path, entry) = chart.entry_to_report(&[key, info.replicas_key])?;
     let fault = Fault::at(
         Code::ValuesRecreate,
         entry.at,
@@ -146,27 +150,29 @@ fn recreate(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     Some(match id {
         ComponentId::Worker => fault
             .info()
-            .so("its API pauses during every upgrade; the chart means it so")
-            .fix("leave it: two versions of its API would undo each other's registration"),
+            .consequence("its API pauses during every upgrade; the chart means it so")
+            .advice("leave it: two versions of its API would undo each other's registration"),
         // Without a spare node, a rolling update would never finish.
         NFS if chart.nodes(id).is_some_and(|nodes| nodes <= wanted) => fault
             .info()
-            .so("no volume is provisioned during an upgrade")
-            .fix("leave it: old and new need the same port of a node"),
+            .consequence("no volume is provisioned during an upgrade")
+            .advice("leave it: old and new need the same port of a node"),
         _ => fault
-            .so("no other replica takes over during an upgrade, though there are replicas for it")
-            .fix("roll them")
-            .set(Some(Setting::new(key, "RollingUpdate"))),
+            .consequence(
+                "no other replica takes over during an upgrade, though there are replicas for it",
+            )
+            .advice("roll them")
+            .setting(Some(Setting::new(key, "RollingUpdate"))),
     })
 }
 
 /// Reports NFS controller replicas that may share a node and collide on a host port.
-fn shared_port(chart: &Chart<'_>) -> Option<Fault> {
+fn replica_port_collision(chart: &Chart<'_>) -> Option<Fault> {
     let info = NFS.info();
-    if chart.replicas(NFS) < 2 || apart(chart, NFS) != Apart::No {
+    if chart.replicas(NFS) < 2 || node_separation(chart, NFS) != Separation::No {
         return None;
     }
-    let (path, entry) = chart.latest(&[info.replicas_key])?;
+    let (path, entry) = chart.entry_to_report(&[info.replicas_key])?;
     let fault = Fault::at(
         Code::ValuesSpreadRequired,
         entry.at,
@@ -175,15 +181,15 @@ fn shared_port(chart: &Chart<'_>) -> Option<Fault> {
     );
     let fault = fault
         .renders("pods on the host's network without a hard constraint")
-        .so("the second one crash-loops, and the Deployment never completes");
+        .consequence("the second one crash-loops, and the Deployment never completes");
     let name = chart.get("csi-driver-nfs.controller.name").and_then(|entry| entry.value.text());
     let app = name.unwrap_or("csi-nfs-controller").to_owned();
     let right = spread_setting(NFS, selector([("app".to_owned(), app)]));
-    Some(fault.fix("keep them on different nodes, or run one").set(right))
+    Some(fault.advice("keep them on different nodes, or run one").setting(right))
 }
 
 /// Reports an NFS controller rolling update whose surge pod has no free node.
-fn surge(chart: &Chart<'_>) -> Option<Fault> {
+fn surge_port_collision(chart: &Chart<'_>) -> Option<Fault> {
     let info = NFS.info();
     let key = info.strategy_key?;
     let strategy = chart.get(key).filter(|entry| entry.value.text() == Some("RollingUpdate"))?;
@@ -199,14 +205,14 @@ fn surge(chart: &Chart<'_>) -> Option<Fault> {
             "a rolling update starts one more NFS CSI controller, and all {wanted} nodes have one"
         ),
     );
-    let fault = fault
-        .renders("strategy RollingUpdate, which starts a new pod first")
-        .so("it needs a port of the node that the old one has: the next upgrade never ends");
-    Some(fault.fix("stop the old ones first").set(Some(Setting::new(key, "Recreate"))))
+    let fault = fault.renders("strategy RollingUpdate, which starts a new pod first").consequence(
+        "it needs a port of the node that the old one has: the next upgrade never ends",
+    );
+    Some(fault.advice("stop the old ones first").setting(Some(Setting::new(key, "Recreate"))))
 }
 
 /// Reports an NFS controller and node plugin that use the same health port.
-fn health_ports(chart: &Chart<'_>) -> Option<Fault> {
+fn health_port_collision(chart: &Chart<'_>) -> Option<Fault> {
     let (controller, node) = (
         "csi-driver-nfs.controller.livenessProbe.healthPort",
         "csi-driver-nfs.node.livenessProbe.healthPort",
@@ -217,14 +223,15 @@ fn health_ports(chart: &Chart<'_>) -> Option<Fault> {
     if port(controller, 29652) != taken {
         return None;
     }
-    let (path, entry) = chart.latest(&[controller, node])?;
+    let (path, entry) = chart.entry_to_report(&[controller, node])?;
     let fault = Fault::at(
         Code::HostPortCollision,
         entry.at,
         path,
         format!("the NFS CSI controller and the driver's pod on every node bind port {taken}"),
     );
-    let fault =
-        fault.renders("both on the host's network").so("the controller crash-loops on every node");
-    Some(fault.fix("leave the ports to the chart: 29652 and 29653"))
+    let fault = fault
+        .renders("both on the host's network")
+        .consequence("the controller crash-loops on every node");
+    Some(fault.advice("leave the ports to the chart: 29652 and 29653"))
 }

@@ -6,16 +6,16 @@ use crate::gpustack::components::ComponentId;
 use crate::gpustack::setting::quoted;
 use crate::values::keys::{self, KEYS, Takes};
 use crate::values::reader::{Data, Entry, Map, Node};
-use crate::values::source::Spot;
+use crate::values::source::Span;
 
-use super::switches::{removes, within_off};
+use super::switches::{is_in_disabled_component, would_disable};
 use super::{Chart, Edit, Fault, join};
 
 /// The header lines that `helm get values` prints above the values.
 const HEADERS: [&str; 2] = ["USER-SUPPLIED VALUES", "COMPUTED VALUES"];
 
 /// Keys that only occur together in a full copy of the chart's default values.
-const DUMP: [&str; 6] = [
+const FULL_DUMP_KEYS: [&str; 6] = [
     "cleanupOnUninstall",
     "commonAnnotations",
     "csi-driver-nfs.image.nfs.tag",
@@ -25,7 +25,7 @@ const DUMP: [&str; 6] = [
 ];
 
 /// The valid fields of structures that are passed to the API server unchanged. It drops all others.
-const FIELDS: &[(&str, &[&str])] = &[
+const API_FIELDS: &[(&str, &[&str])] = &[
     (
         "topologySpreadConstraints",
         &[
@@ -48,10 +48,10 @@ const FIELDS: &[(&str, &[&str])] = &[
 pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) -> bool {
     let root = &chart.values.root;
     if let (Some(first), Some(kind)) = (root.get("apiVersion"), root.get("kind")) {
-        found.push(manifest(first, kind));
+        found.push(manifest_fault(first, kind));
         return false;
     }
-    let mut shape = Shape { chart, found };
+    let mut shape = ShapeChecker { chart, found };
     shape.map("", root);
     for (key, at) in &chart.values.unread {
         let fault = Fault::at(
@@ -60,17 +60,17 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) -> bool {
             key,
             "helm reads only the first document of a file, and this is another",
         );
-        let fault = fault.so("nothing from here on has an effect");
+        let fault = fault.consequence("nothing from here on has an effect");
         shape
             .found
-            .push(fault.fix("remove the `---` above, or give helm a file of its own with -f"));
+            .push(fault.advice("remove the `---` above, or give helm a file of its own with -f"));
     }
-    shape.dump();
+    shape.report_full_dump();
     true
 }
 
 /// Reports a Kubernetes manifest that was passed in place of a values file.
-fn manifest(first: &Entry, kind: &Entry) -> Fault {
+fn manifest_fault(first: &Entry, kind: &Entry) -> Fault {
     // Manifests that declare a GPUStack release were already unpacked, so this one has none.
     let kind = kind.value.text().unwrap_or("Kubernetes object");
     let fault = Fault::at(
@@ -79,32 +79,33 @@ fn manifest(first: &Entry, kind: &Entry) -> Fault {
         &first.key,
         format!("this is a {kind}, and nothing in the file installs a chart of GPUStack's"),
     );
-    let fault =
-        fault.renders("the chart's defaults").so("as a values file no key of it has an effect");
-    fault.fix("name the values file, or the one that holds GPUStack's release")
+    let fault = fault
+        .renders("the chart's defaults")
+        .consequence("as a values file no key of it has an effect");
+    fault.advice("name the values file, or the one that holds GPUStack's release")
 }
 
-struct Shape<'a> {
+struct ShapeChecker<'a> {
     chart: &'a Chart<'a>,
     found: &'a mut Vec<Fault>,
 }
 
-impl Shape<'_> {
+impl ShapeChecker<'_> {
     fn map(&mut self, path: &str, map: &Map) {
-        self.lost(path, map);
+        self.report_duplicates(path, map);
         // A parent chart's `global` is shared with other subcharts, so it cannot be checked.
         let shared = path.is_empty() && self.chart.values.release.beside.get("global").is_some();
         for entry in map.entries.iter().filter(|entry| !shared || entry.key != "global") {
             let below = join(path, &entry.key);
             match keys::takes(&below).filter(|_| !entry.key.contains('.')) {
-                Some(takes) => self.entry(&below, takes, entry, map),
-                None => self.unknown(path, entry, map),
+                Some(takes) => self.check_entry(&below, takes, entry, map),
+                None => self.report_unknown(path, entry, map),
             }
         }
     }
 
     /// Reports keys that are overridden by a later duplicate in the same map.
-    fn lost(&mut self, path: &str, map: &Map) {
+    fn report_duplicates(&mut self, path: &str, map: &Map) {
         for (entry, by) in &map.lost {
             let line = self.chart.values.sources[by.file].excerpt(by.start, by.end).line;
             let key = &entry.key;
@@ -114,35 +115,37 @@ impl Shape<'_> {
                 join(path, key),
                 format!("`{key}` is given again in line {line}, and only that one counts"),
             );
-            let fault = fault.so("nothing that stands below this one has an effect");
-            self.found.push(fault.fix("put both into one"));
+            let fault = fault.consequence("nothing that stands below this one has an effect");
+            self.found.push(fault.advice("put both into one"));
         }
     }
 
-    fn entry(&mut self, path: &str, takes: Takes, entry: &Entry, map: &Map) {
+    fn check_entry(&mut self, path: &str, takes: Takes, entry: &Entry, map: &Map) {
         let value = &entry.value;
         if let Some((minor, patch)) = self.chart.values.release.home.since(path) {
             let message = format!("charts before 0.{minor}.{patch} do not read `{path}`");
             let fault = Fault::at(Code::ValuesIgnoredKey, entry.at, path, message);
-            let fault = fault.renders(default(path, path)).so(missing(path));
-            return self.found.push(fault.fix("upgrade the chart, or leave it out"));
+            let fault = fault.renders(default(path, path)).consequence(consequence_if_unset(path));
+            return self.found.push(fault.advice("upgrade the chart, or leave it out"));
         }
         match (takes, &value.data) {
-            (Takes::Meant(meant), _) => self.meant(path, meant, entry, map),
-            (Takes::Nothing(instead), _) => self.nothing(path, instead, entry),
+            (Takes::Meant(meant), _) => self.report_misplaced(path, meant, entry, map),
+            (Takes::Nothing(instead), _) => self.report_ignored(path, instead, entry),
             (Takes::Keys(_), Data::Map(map)) => self.map(path, map),
             // A disabled component is not rendered, so its null maps do no harm.
-            (Takes::Keys(_), Data::Null) if within_off(self.chart, path) => {}
-            (Takes::Keys(_), Data::Null) => self.found.push(emptied(self.chart, path, entry)),
+            (Takes::Keys(_), Data::Null) if is_in_disabled_component(self.chart, path) => {}
+            (Takes::Keys(_), Data::Null) => {
+                self.found.push(null_map_fault(self.chart, path, entry))
+            }
             // Null removes the default, which is valid for any type.
             (Takes::Any, _) | (_, Data::Null) => {}
             (Takes::Flag, Data::Flag(_)) | (Takes::Count, Data::Number(_)) => {}
             (Takes::Share, Data::Number(_) | Data::Text(_)) => {}
             (Takes::Choice(words), Data::Text(text)) if words.contains(&text.as_str()) => {}
-            (Takes::Labels, Data::Map(labels)) => self.labels(path, labels),
-            (Takes::Object, Data::Map(map)) => self.fields(path, map),
+            (Takes::Labels, Data::Map(labels)) => self.check_labels(path, labels),
+            (Takes::Object, Data::Map(map)) => self.check_api_fields(path, map),
             (Takes::Entries, Data::List(items)) => {
-                items.iter().for_each(|item| self.item(path, item, entry))
+                items.iter().for_each(|item| self.check_list_item(path, item, entry))
             }
             (Takes::Texts, Data::List(_)) => {}
             _ => self.found.push(self.wrong_type(path, takes, entry)),
@@ -150,11 +153,12 @@ impl Shape<'_> {
     }
 
     /// Reports a key that is a known misspelling or is in the wrong place.
-    fn meant(&mut self, path: &str, meant: &str, entry: &Entry, map: &Map) {
+    fn report_misplaced(&mut self, path: &str, meant: &str, entry: &Entry, map: &Map) {
         let (place, right) = meant.rsplit_once('.').unwrap_or(("", meant));
         let here = path.rsplit_once('.').map_or("", |(place, _)| place);
-        let fault = Fault::at(code(path, Code::ValuesWrongKey), entry.at, path, String::new());
-        let fault = fault.renders(default(path, meant)).so(missing(meant));
+        let fault =
+            Fault::at(code_for_path(path, Code::ValuesWrongKey), entry.at, path, String::new());
+        let fault = fault.renders(default(path, meant)).consequence(consequence_if_unset(meant));
         self.found.push(if place == here && map.get(right).is_some() {
             Fault {
                 message: format!(
@@ -163,64 +167,64 @@ impl Shape<'_> {
                 ),
                 consequence: "what reads manifests strictly rejects the field".to_owned(),
                 renders: "a field that the API server does not know".to_owned(),
-                ..fault.fix(format!("remove `{}`", entry.key))
+                ..fault.advice(format!("remove `{}`", entry.key))
             }
-        } else if place == here && removes(meant, &entry.value) {
+        } else if place == here && would_disable(meant, &entry.value) {
             Fault {
                 message: format!("the chart does not read `{}` here, but `{right}`", entry.key),
                 consequence: "it has no effect, so the component is there".to_owned(),
-                ..fault.fix(format!(
+                ..fault.advice(format!(
                     "remove it: with `{right}` the next upgrade would delete the component"
                 ))
             }
-        } else if place == here && self.over_one(place) {
+        } else if place == here && self.is_single_replica_pdb(place) {
             Fault {
                 message: format!("the chart does not read `{}` here, but `{right}`", entry.key),
                 consequence: "a PDB over one replica would stop every drain".to_owned(),
                 ..fault
-                    .fix(format!("run two replicas or more and write `{right}`, or remove it"))
+                    .advice(format!("run two replicas or more and write `{right}`, or remove it"))
                     .edit(self.rename(here, entry, right))
             }
         } else if place == here {
             Fault {
                 message: format!("the chart does not read `{}` here, but `{right}`", entry.key),
-                ..fault.fix(format!("write `{right}`")).edit(self.rename(here, entry, right))
+                ..fault.advice(format!("write `{right}`")).edit(self.rename(here, entry, right))
             }
         } else {
             Fault {
                 message: format!("nothing reads `{path}`; the key is `{meant}`"),
-                ..fault.fix(format!("move it to `{meant}`"))
+                ..fault.advice(format!("move it to `{meant}`"))
             }
         });
     }
 
     /// Returns whether `path` is the PDB of a component with a single replica.
-    fn over_one(&self, path: &str) -> bool {
+    fn is_single_replica_pdb(&self, path: &str) -> bool {
         let mut ids = ComponentId::ALL.iter();
         let id = ids.find(|id| id.info().budget.is_some_and(|(budget, _)| budget == path));
         id.is_some_and(|id| self.chart.replicas(*id) < 2)
     }
 
-    fn nothing(&mut self, path: &str, instead: &str, entry: &Entry) {
+    fn report_ignored(&mut self, path: &str, instead: &str, entry: &Entry) {
         let message = format!("nothing reads `{path}`: {instead}");
-        let fault = Fault::at(code(path, Code::ValuesIgnoredKey), entry.at, path, message);
-        let fault = fault.renders(default(path, path)).so(missing(path));
+        let fault = Fault::at(code_for_path(path, Code::ValuesIgnoredKey), entry.at, path, message);
+        let fault = fault.renders(default(path, path)).consequence(consequence_if_unset(path));
         let fix = match path.ends_with(MAX_UNAVAILABLE) {
             true => {
                 "write minAvailable in its place, with one less than there are replicas".to_owned()
             }
             false => format!("remove it: {instead}"),
         };
-        self.found.push(fault.fix(fix));
+        self.found.push(fault.advice(fix));
     }
 
     /// Reports a key that the chart does not have.
-    fn unknown(&mut self, place: &str, entry: &Entry, map: &Map) {
+    fn report_unknown(&mut self, place: &str, entry: &Entry, map: &Map) {
         let key = &entry.key;
         let path = join(place, key);
         // Keys with these prefixes, and keys that hold an anchor, are the user's own YAML helpers.
         let own = key.starts_with("x-") || key.starts_with(['_', '.']);
-        let carries = |at: &Spot| {
+        let carries = |at: &Span| {
             at.file == entry.at.file && (entry.at.start..=entry.value.at.end).contains(&at.start)
         };
         // SOPS stores its decryption metadata under this key.
@@ -242,7 +246,7 @@ impl Shape<'_> {
             let value = self.chart.values.sources[entry.at.file].slice(entry.value.at);
             let value = if value.contains('\n') { "…" } else { value };
             let fix = format!("write `{nested}: {value}{braces}`; the dots are for helm's --set");
-            self.found.push(fault.so(missing(&path)).fix(fix));
+            self.found.push(fault.consequence(consequence_if_unset(&path)).advice(fix));
             return;
         }
         if let Some(odd) = key.chars().find(|character| !character.is_ascii_graphic()) {
@@ -253,15 +257,20 @@ impl Shape<'_> {
                 u32::from(odd)
             ));
             let rename = known.then(|| self.rename(place, entry, &plain)).flatten();
-            self.found.push(fault.so(missing(&path)).fix(format!("write `{plain}`")).edit(rename));
+            self.found.push(
+                fault
+                    .consequence(consequence_if_unset(&path))
+                    .advice(format!("write `{plain}`"))
+                    .edit(rename),
+            );
             return;
         }
-        let Some(meant) = meant(place, key) else {
+        let Some(meant) = suggest_key(place, key) else {
             // Other charts under an umbrella may read unknown global keys.
             if place != "global" {
                 let what = if place.is_empty() { "the chart" } else { place };
                 let fault = fault(format!("{what} has no key `{key}`"));
-                self.found.push(fault.so("it has no effect").fix("remove it"));
+                self.found.push(fault.consequence("it has no effect").advice("remove it"));
             }
             return;
         };
@@ -274,13 +283,15 @@ impl Shape<'_> {
         } else {
             format!("move it to `{meant}`")
         };
-        self.found.push(fault.so(missing(&meant)).fix(fix).edit(rename.flatten()));
+        self.found.push(
+            fault.consequence(consequence_if_unset(&meant)).advice(fix).edit(rename.flatten()),
+        );
     }
 
     /// Returns the edit that renames a key. Returns `None` if the key comes from an alias, or if
     /// the rename would disable a component.
     fn rename(&self, place: &str, entry: &Entry, name: &str) -> Option<Edit> {
-        if removes(&join(place, name), &entry.value) {
+        if would_disable(&join(place, name), &entry.value) {
             return None;
         }
         let written = self.chart.values.sources[entry.at.file].slice(entry.at);
@@ -289,7 +300,7 @@ impl Shape<'_> {
     }
 
     /// Checks that node or pod label values are strings.
-    fn labels(&mut self, path: &str, labels: &Map) {
+    fn check_labels(&mut self, path: &str, labels: &Map) {
         for entry in &labels.entries {
             let written = self.chart.values.sources[entry.at.file].slice(entry.value.at);
             let text = match &entry.value.data {
@@ -305,24 +316,24 @@ impl Shape<'_> {
             );
             let fault = fault
                 .renders(format!("`{text}` without quotes"))
-                .so("the API server rejects the object, and the install or upgrade fails");
+                .consequence("the API server rejects the object, and the install or upgrade fails");
             let edit =
                 (written == text).then(|| Edit { at: entry.value.at, text: format!("\"{text}\"") });
             self.found.push(if entry.key.starts_with("node-role.kubernetes.io/") {
-                fault.fix(format!(
+                fault.advice(format!(
                     "write \"{text}\", or \"\", as your nodes have it: kubectl get nodes \
                         --show-labels"
                 ))
             } else {
-                fault.fix(format!("write \"{text}\"")).edit(edit)
+                fault.advice(format!("write \"{text}\"")).edit(edit)
             });
         }
     }
 
     /// Checks an item in a list of maps.
-    fn item(&mut self, path: &str, item: &Node, entry: &Entry) {
+    fn check_list_item(&mut self, path: &str, item: &Node, entry: &Entry) {
         if let Some(map) = item.map() {
-            return self.fields(path, map);
+            return self.check_api_fields(path, map);
         }
         let fault = Fault::at(
             Code::ValuesType,
@@ -330,7 +341,7 @@ impl Shape<'_> {
             path,
             format!("`{}` is a list of maps, and this is {}", entry.key, item.data.kind()),
         );
-        let fault = fault.so("helm stops: nothing is installed");
+        let fault = fault.consequence("helm stops: nothing is installed");
         let edit = item
             .text()
             .filter(|_| entry.key == "imagePullSecrets")
@@ -339,25 +350,25 @@ impl Shape<'_> {
             Some(edit) => format!("write `{}`", edit.text),
             None => "write a map".to_owned(),
         };
-        self.found.push(fault.fix(fix).edit(edit));
+        self.found.push(fault.advice(fix).edit(edit));
     }
 
     /// Checks the field names of a structure that is passed to the API server unchanged.
-    fn fields(&mut self, path: &str, map: &Map) {
-        self.lost(path, map);
+    fn check_api_fields(&mut self, path: &str, map: &Map) {
+        self.report_duplicates(path, map);
         let name = path.rsplit('.').next().unwrap_or(path);
-        let Some((_, fields)) = FIELDS.iter().find(|(known, _)| *known == name) else {
+        let Some((_, fields)) = API_FIELDS.iter().find(|(known, _)| *known == name) else {
             return;
         };
         for entry in &map.entries {
             let below = join(path, &entry.key);
             if fields.contains(&entry.key.as_str()) {
                 if let (Some(map), "labelSelector") = (entry.value.map(), entry.key.as_str()) {
-                    self.fields(&below, map);
+                    self.check_api_fields(&below, map);
                 }
                 continue;
             }
-            let right = nearest(&entry.key, fields);
+            let right = nearest_name(&entry.key, fields);
             let fault = Fault::at(
                 Code::ValuesWrongKey,
                 entry.at,
@@ -369,18 +380,19 @@ impl Shape<'_> {
                     None => format!("the API server knows no `{}` here", entry.key),
                 },
             );
-            let fault = fault.renders("a field that the API server drops").so(match right {
-                Some("labelSelector") => {
-                    "the constraint counts no pod, and spreads nothing".to_owned()
-                }
-                _ => "it has no effect".to_owned(),
-            });
+            let fault =
+                fault.renders("a field that the API server drops").consequence(match right {
+                    Some("labelSelector") => {
+                        "the constraint counts no pod, and spreads nothing".to_owned()
+                    }
+                    _ => "it has no effect".to_owned(),
+                });
             let rename = right
                 .filter(|right| map.get(right).is_none())
                 .and_then(|right| self.rename(path, entry, right));
             let fix =
                 right.map_or_else(|| "remove it".to_owned(), |right| format!("write `{right}`"));
-            self.found.push(fault.fix(fix).edit(rename));
+            self.found.push(fault.advice(fix).edit(rename));
         }
     }
 
@@ -411,21 +423,21 @@ impl Shape<'_> {
             path,
             format!("`{}` takes {wanted}, and this is {kind}", entry.key),
         );
-        let fault = fault.so("helm stops: nothing is installed");
+        let fault = fault.consequence("helm stops: nothing is installed");
         let edit = right.map(|right| Edit { at: entry.value.at, text: right.to_owned() });
         let written = self.chart.values.sources[entry.at.file].slice(entry.value.at);
         fault
-            .fix(right.map_or_else(
+            .advice(right.map_or_else(
                 || format!("write {wanted}"),
                 |right| format!("write `{}: {right}`", entry.key),
             ))
-            .edit(edit.filter(|_| !written.starts_with('*') && !removes(path, &entry.value)))
+            .edit(edit.filter(|_| !written.starts_with('*') && !would_disable(path, &entry.value)))
     }
 
     /// Reports a file that is a full dump of a release's or the chart's values.
-    fn dump(&mut self) {
+    fn report_full_dump(&mut self) {
         let root = &self.chart.values.root;
-        let whole = DUMP.iter().all(|path| self.chart.get(path).is_some());
+        let whole = FULL_DUMP_KEYS.iter().all(|path| self.chart.get(path).is_some());
         let Some(first) = root.get(HEADERS[1]).or_else(|| root.entries.first().filter(|_| whole))
         else {
             return;
@@ -440,15 +452,17 @@ impl Shape<'_> {
             .renders(
                 "images, tolerations and configuration of the chart that they were copied from",
             )
-            .so("after an upgrade the new chart runs the old images");
+            .consequence("after an upgrade the new chart runs the old images");
         self.found.push(
-            fault.fix("keep what is your own: `helm get values RELEASE`, without -a, prints that"),
+            fault.advice(
+                "keep what is your own: `helm get values RELEASE`, without -a, prints that",
+            ),
         );
     }
 }
 
 /// Reports a map that is set to null, which removes all of its defaults.
-fn emptied(chart: &Chart<'_>, path: &str, entry: &Entry) -> Fault {
+fn null_map_fault(chart: &Chart<'_>, path: &str, entry: &Entry) -> Fault {
     let fault = Fault::at(
         Code::ValuesType,
         entry.at,
@@ -461,28 +475,28 @@ fn emptied(chart: &Chart<'_>, path: &str, entry: &Entry) -> Fault {
                 "Kueue as its own project ships it: other names, image and configuration, no \
                 tolerations",
             )
-            .so("GPUStack does not find it"),
+            .consequence("GPUStack does not find it"),
         "csi-driver-nfs" | "csi-driver-s3" => fault
             .renders("the driver under its own project's name")
-            .so("no storage class of GPUStack asks for it, so no volume is provisioned"),
-        _ => fault.so("helm stops: nothing is installed"),
+            .consequence("no storage class of GPUStack asks for it, so no volume is provisioned"),
+        _ => fault.consequence("helm stops: nothing is installed"),
     };
     let source = &chart.values.sources[entry.at.file];
     let colon = source.text[entry.at.end..].find(':').map(|colon| entry.at.end + colon + 1);
     let written = source.slice(entry.value.at);
     let edit = match (written, colon) {
         ("", Some(colon)) => {
-            Some(Edit { at: Spot { start: colon, end: colon, ..entry.at }, text: " {}".to_owned() })
+            Some(Edit { at: Span { start: colon, end: colon, ..entry.at }, text: " {}".to_owned() })
         }
         ("null" | "~", _) => Some(Edit { at: entry.value.at, text: "{}".to_owned() }),
         _ => None,
     };
-    fault.fix(format!("write `{}: {{}}`, or remove the line", entry.key)).edit(edit)
+    fault.advice(format!("write `{}: {{}}`, or remove the line", entry.key)).edit(edit)
 }
 
 /// Returns the unknown-key code for keys at the top level or under `global`, and `within` for all
 /// others.
-fn code(path: &str, within: Code) -> Code {
+fn code_for_path(path: &str, within: Code) -> Code {
     match path.split_once('.') {
         None | Some(("global", _)) => Code::ValuesUnknownKey,
         Some(_) => within,
@@ -491,12 +505,13 @@ fn code(path: &str, within: Code) -> Code {
 
 /// Suggests the path of the intended key: a similar key in the same map, or else the only key with
 /// that name elsewhere.
-fn meant(place: &str, key: &str) -> Option<String> {
-    let here = keys::within(place);
-    if let Some(right) = nearest(key, &here) {
+fn suggest_key(place: &str, key: &str) -> Option<String> {
+    let here = keys::child_keys(place);
+    if let Some(right) = nearest_name(key, &here) {
         return Some(join(place, right));
     }
-    let named = |path: &&str| path.rsplit('.').next().is_some_and(|name| same(name, key));
+    let named =
+        |path: &&str| path.rsplit('.').next().is_some_and(|name| same_normalized(name, key));
     let live =
         KEYS.iter().filter(|(_, takes)| !matches!(takes, Takes::Meant(_) | Takes::Nothing(_)));
     let all: Vec<&str> = live.map(|(path, _)| *path).filter(named).collect();
@@ -512,17 +527,17 @@ fn meant(place: &str, key: &str) -> Option<String> {
 }
 
 /// Returns the known name that differs from `key` only in case, separators or a typo.
-fn nearest<'a>(key: &str, known: &[&'a str]) -> Option<&'a str> {
-    let spelled = known.iter().copied().find(|name| same(name, key));
+fn nearest_name<'a>(key: &str, known: &[&'a str]) -> Option<&'a str> {
+    let spelled = known.iter().copied().find(|name| same_normalized(name, key));
     spelled.or_else(|| closest(key, known.iter().copied()).filter(|_| key.len() > 3))
 }
 
 /// Compares two names, ignoring case, dashes and underscores.
-fn same(a: &str, b: &str) -> bool {
-    letters(a).eq(letters(b))
+fn same_normalized(a: &str, b: &str) -> bool {
+    normalized_bytes(a).eq(normalized_bytes(b))
 }
 
-fn letters(text: &str) -> impl Iterator<Item = u8> {
+fn normalized_bytes(text: &str) -> impl Iterator<Item = u8> {
     let letters = text.bytes().filter(|byte| !b"-_".contains(byte));
     letters.map(|byte| byte.to_ascii_lowercase())
 }
@@ -543,7 +558,7 @@ fn default(path: &str, meant: &str) -> &'static str {
 }
 
 /// Describes the consequence of the intended key not being set.
-fn missing(meant: &str) -> &'static str {
+fn consequence_if_unset(meant: &str) -> &'static str {
     match meant {
         _ if meant.ends_with(MAX_UNAVAILABLE) => {
             "a drain may take as many replicas together as minAvailable leaves"

@@ -12,13 +12,13 @@ use crate::gpustack::values::HOST_NAME;
 use crate::kubernetes::selectors;
 use crate::values::reader::{Data, Entry, Node};
 
-use super::{Chart, Edit, Fault, and, join};
+use super::{Chart, Edit, Fault, join, join_with_and};
 
 /// How reliably a component's replicas are kept on different nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Apart {
+pub(super) enum Separation {
     /// A working hard constraint separates them.
-    Surely,
+    Enforced,
     /// A hard constraint exists but is broken, which is reported separately.
     Faulty,
     /// There is no constraint, or only a preference.
@@ -37,8 +37,8 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
             found.extend(selector_fault(chart, id, path, item));
             let text = |key| item.find(&[key]).and_then(Node::text).unwrap_or_default();
             let pair = (text("topologyKey"), text("whenUnsatisfiable"));
-            match refusal(item, pair, seen.contains(&pair)) {
-                Some(why) => found.push(refused(item, path, &why)),
+            match rejection_reason(item, pair, seen.contains(&pair)) {
+                Some(why) => found.push(rejected_constraint(item, path, &why)),
                 None => seen.push(pair),
             }
         }
@@ -46,7 +46,7 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
 }
 
 /// Returns the reason why the API server rejects a constraint, if it does.
-fn refusal(item: &Node, (key, mode): (&str, &str), repeated: bool) -> Option<String> {
+fn rejection_reason(item: &Node, (key, mode): (&str, &str), repeated: bool) -> Option<String> {
     let skew = item.find(&["maxSkew"]).and_then(Node::count);
     if skew.is_none_or(|skew| skew < 1) {
         return Some("a constraint needs a maxSkew of 1 or more".to_owned());
@@ -62,10 +62,10 @@ fn refusal(item: &Node, (key, mode): (&str, &str), repeated: bool) -> Option<Str
     repeated.then(|| format!("there is another {mode} constraint on {key}"))
 }
 
-fn refused(item: &Node, path: &str, why: &str) -> Fault {
+fn rejected_constraint(item: &Node, path: &str, why: &str) -> Fault {
     Fault::at(Code::ValuesRefused, item.at, path, why)
-        .so("the API server rejects the Deployment, and the install or upgrade fails")
-        .fix("complete the constraint, or remove it")
+        .consequence("the API server rejects the Deployment, and the install or upgrade fails")
+        .advice("complete the constraint, or remove it")
 }
 
 /// Reports a constraint whose label selector is missing, empty or selects the wrong pods.
@@ -88,8 +88,10 @@ fn selector_fault(chart: &Chart<'_>, id: ComponentId, path: &str, item: &Node) -
         );
         let fault = fault
             .renders("the constraint as it is")
-            .so("it spreads nothing, and holds nothing back");
-        return Some(fault.fix(format!("add `{right}`")).edit(added(chart, item, &right)));
+            .consequence("it spreads nothing, and holds nothing back");
+        return Some(
+            fault.advice(format!("add `{right}`")).edit(add_selector_edit(chart, item, &right)),
+        );
     };
     if entry.key != "labelSelector" {
         return None;
@@ -107,16 +109,16 @@ fn selector_fault(chart: &Chart<'_>, id: ComponentId, path: &str, item: &Node) -
                 ..fault
                     .info()
                     .renders("the key twice, of which helm keeps the right one")
-                    .so("post-renderers and strict readers reject the manifest")
-                    .fix("remove the line")
+                    .consequence("post-renderers and strict readers reject the manifest")
+                    .advice("remove the line")
             }
         } else {
             Fault {
                 message: "an empty labelSelector counts no pod".to_owned(),
                 ..fault
                     .renders("the constraint as it is")
-                    .so("it spreads nothing, and holds nothing back")
-                    .fix(format!("write `{right}`"))
+                    .consequence("it spreads nothing, and holds nothing back")
+                    .advice(format!("write `{right}`"))
                     .edit(
                         written
                             .starts_with('{')
@@ -126,24 +128,26 @@ fn selector_fault(chart: &Chart<'_>, id: ComponentId, path: &str, item: &Node) -
         });
     }
     let pod = pod_labels(chart, id);
-    let (at, what) = mismatch(&pod, entry).or_else(|| strangers(chart, id, entry))?;
+    let (at, what) =
+        first_mismatch(&pod, entry).or_else(|| other_components_matched(chart, id, entry))?;
     let fault = Fault::at(
         Code::ValuesSelectorMismatch,
         at.0,
         join(path, &format!("labelSelector{}", at.1)),
         format!("the constraint does not count {title}'s pods alone: {what}"),
     );
-    let fault = fault.renders("the constraint as it is").so("it keeps no two replicas apart");
-    Some(fault.fix(format!("write `{right}`")))
+    let fault =
+        fault.renders("the constraint as it is").consequence("it keeps no two replicas apart");
+    Some(fault.advice(format!("write `{right}`")))
 }
 
 /// Returns the edit that adds a selector to a constraint. In block style, it goes on a new line
 /// after the last scalar field.
-fn added(chart: &Chart<'_>, item: &Node, right: &str) -> Option<Edit> {
+fn add_selector_edit(chart: &Chart<'_>, item: &Node, right: &str) -> Option<Edit> {
     let source = &chart.values.sources[item.at.file];
     if source.slice(item.at).starts_with('{') {
         let end = item.at.end - 1;
-        let at = super::Spot { start: end, end, ..item.at };
+        let at = super::Span { start: end, end, ..item.at };
         return Some(Edit { at, text: format!(", {right}") });
     }
     let plain = |entry: &&Entry| {
@@ -155,7 +159,7 @@ fn added(chart: &Chart<'_>, item: &Node, right: &str) -> Option<Edit> {
     let end = entry.value.at.end + rest.find(['\r', '\n']).unwrap_or(rest.len());
     let newline = if source.text[end..].starts_with("\r\n") { "\r\n" } else { "\n" };
     let column = source.excerpt(entry.at.start, entry.at.start).column() - 1;
-    let at = super::Spot { start: end, end, ..item.at };
+    let at = super::Span { start: end, end, ..item.at };
     Some(Edit { at, text: format!("{newline}{:column$}{right}", "") })
 }
 
@@ -176,11 +180,11 @@ fn identifies_component(id: ComponentId, key: &str) -> bool {
 }
 
 /// A wildcard prefix in a label value, for the part that depends on the release name.
-const ANY: &str = "*";
+const WILDCARD: &str = "*";
 
 /// Returns whether `value` matches the pattern `has`, which may start with the wildcard.
-fn may_be(has: &str, value: &str) -> bool {
-    match has.strip_prefix(ANY) {
+fn label_may_match(has: &str, value: &str) -> bool {
+    match has.strip_prefix(WILDCARD) {
         Some(end) => value.ends_with(end),
         None => has == value,
     }
@@ -204,7 +208,7 @@ fn pod_labels(chart: &Chart<'_>, id: ComponentId) -> Vec<(&'static str, Option<S
     match id {
         ComponentId::Worker => {
             let full = chart.get("fullnameOverride").and_then(|entry| entry.value.text());
-            let name = full.filter(|name| !name.is_empty()).unwrap_or(ANY);
+            let name = full.filter(|name| !name.is_empty()).unwrap_or(WILDCARD);
             let own = [
                 (PART_OF, fixed("gpustack-operator")),
                 (COMPONENT, fixed("operator")),
@@ -240,19 +244,24 @@ fn pod_labels(chart: &Chart<'_>, id: ComponentId) -> Vec<(&'static str, Option<S
 }
 
 /// A span inside a selector, with its path relative to the selector.
-type Place = (super::Spot, String);
+type SelectorLocation = (super::Span, String);
 
 /// Returns the first requirement of the selector that the pod labels do not meet.
-fn mismatch(pod: &[(&str, Option<String>)], selector: &Entry) -> Option<(Place, String)> {
+fn first_mismatch(
+    pod: &[(&str, Option<String>)],
+    selector: &Entry,
+) -> Option<(SelectorLocation, String)> {
     let wanted = selector.value.find(&["matchLabels"]).and_then(Node::map);
     for entry in wanted.map(|map| map.entries.as_slice()).unwrap_or_default() {
         let value = entry.value.text().unwrap_or_default();
         let what = match pod.iter().find(|(key, _)| *key == entry.key) {
             None => format!("they have no label `{}`", entry.key),
-            Some((_, Some(has))) if !may_be(has, value) => match has.strip_prefix(ANY) {
-                Some(end) => format!("their `{}` ends in {end}, and is not {value}", entry.key),
-                None => format!("their `{}` is {has}, not {value}", entry.key),
-            },
+            Some((_, Some(has))) if !label_may_match(has, value) => {
+                match has.strip_prefix(WILDCARD) {
+                    Some(end) => format!("their `{}` ends in {end}, and is not {value}", entry.key),
+                    None => format!("their `{}` is {has}, not {value}", entry.key),
+                }
+            }
             Some(_) => continue,
         };
         return Some(((entry.at, format!(".matchLabels.{}", entry.key)), what));
@@ -260,11 +269,13 @@ fn mismatch(pod: &[(&str, Option<String>)], selector: &Entry) -> Option<(Place, 
     for item in selector.value.find(&["matchExpressions"]).map(Node::items).unwrap_or_default() {
         let key = item.find(&["key"]).and_then(Node::text).unwrap_or_default();
         let has = pod.iter().find(|(known, _)| *known == key);
-        if has.is_some_and(|(_, value)| value.as_ref().is_none_or(|value| value.starts_with(ANY))) {
+        if has.is_some_and(|(_, value)| {
+            value.as_ref().is_none_or(|value| value.starts_with(WILDCARD))
+        }) {
             continue;
         }
         let labels = has.and_then(|(key, value)| Some(((*key).to_owned(), value.clone()?)));
-        if !selected(&serde_json::json!({"matchExpressions": [item.json()]}), labels) {
+        if !selector_matches(&serde_json::json!({"matchExpressions": [item.json()]}), labels) {
             return Some((
                 (item.at, ".matchExpressions".to_owned()),
                 format!("they do not meet what it says of `{key}`"),
@@ -275,14 +286,14 @@ fn mismatch(pod: &[(&str, Option<String>)], selector: &Entry) -> Option<(Place, 
 }
 
 /// Returns where and why an affinity term fails to select the component's own pods.
-pub(super) fn misses(
+pub(super) fn term_mismatch(
     chart: &Chart<'_>,
     id: ComponentId,
     term: &Node,
-) -> Option<(super::Spot, String)> {
+) -> Option<(super::Span, String)> {
     let mut fields = term.map()?.entries.iter();
     let selector = fields.find(|entry| entry.key == "labelSelector")?;
-    mismatch(&pod_labels(chart, id), selector).map(|((at, _), what)| (at, what))
+    first_mismatch(&pod_labels(chart, id), selector).map(|((at, _), what)| (at, what))
 }
 
 /// Returns a selector for the component's own pods, in YAML flow style.
@@ -291,17 +302,22 @@ pub(super) fn own_selector(chart: &Chart<'_>, id: ComponentId) -> String {
 }
 
 /// Returns where and why a selector also matches the pods of other components.
-fn strangers(chart: &Chart<'_>, id: ComponentId, selector: &Entry) -> Option<(Place, String)> {
+fn other_components_matched(
+    chart: &Chart<'_>,
+    id: ComponentId,
+    selector: &Entry,
+) -> Option<(SelectorLocation, String)> {
     let others = ComponentId::ALL.iter().copied().filter(|other| *other != id);
     let counted: Vec<&str> = others
-        .filter(|other| mismatch(&pod_labels(chart, *other), selector).is_none())
+        .filter(|other| first_mismatch(&pod_labels(chart, *other), selector).is_none())
         .map(|other| other.info().title)
         .collect();
     let place = (selector.at, String::new());
-    (!counted.is_empty()).then(|| (place, format!("it counts those of {} too", and(&counted))))
+    (!counted.is_empty())
+        .then(|| (place, format!("it counts those of {} too", join_with_and(&counted))))
 }
 
-fn selected(selector: &serde_json::Value, labels: Option<(String, String)>) -> bool {
+fn selector_matches(selector: &serde_json::Value, labels: Option<(String, String)>) -> bool {
     let selector: Result<LabelSelector, _> = objects::from_json(selector);
     let labels: HashMap<String, String> = labels.into_iter().collect();
     let labels: Result<StringMap, _> = objects::from_json(&labels);
@@ -313,10 +329,10 @@ fn selected(selector: &serde_json::Value, labels: Option<(String, String)>) -> b
 }
 
 /// Returns how reliably the values keep a component's replicas on different nodes.
-pub(super) fn apart(chart: &Chart<'_>, id: ComponentId) -> Apart {
+pub(super) fn node_separation(chart: &Chart<'_>, id: ComponentId) -> Separation {
     let info = id.info();
     let constraints = info.spread_key.and_then(|path| Some((path, chart.get(path)?)));
-    let mut best = Apart::No;
+    let mut best = Separation::No;
     for item in constraints.map(|(_, entry)| entry.value.items()).unwrap_or_default() {
         let is = |key: &str, value: &str| item.find(&[key]).and_then(Node::text) == Some(value);
         let one = item.find(&["maxSkew"]).and_then(Node::count).unwrap_or(1) == 1;
@@ -332,21 +348,21 @@ pub(super) fn apart(chart: &Chart<'_>, id: ComponentId) -> Apart {
             || selector_fault(chart, id, "", item)
                 .is_some_and(|fault| fault.severity > crate::document::finding::Severity::Info);
         if !faulty {
-            return Apart::Surely;
+            return Separation::Enforced;
         }
-        best = Apart::Faulty;
+        best = Separation::Faulty;
     }
     let affinity = info.affinity_key.and_then(|path| chart.get(path));
     let required =
-        affinity.filter(|entry| super::affinity::prints(id, &entry.value)).and_then(|entry| {
+        affinity.filter(|entry| super::affinity::is_rendered(id, &entry.value)).and_then(|entry| {
             entry.value.find(&["podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"])
         });
     let by_node = |term: &Node| {
         term.find(&["topologyKey"]).and_then(Node::text) == Some(HOST_NAME)
-            && misses(chart, id, term).is_none()
+            && term_mismatch(chart, id, term).is_none()
     };
     if required.is_some_and(|terms| terms.items().iter().any(by_node)) {
-        return Apart::Surely;
+        return Separation::Enforced;
     }
     best
 }

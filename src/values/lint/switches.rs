@@ -73,7 +73,7 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
 }
 
 fn fault(chart: &Chart<'_>, switch: &Switch) -> Option<Fault> {
-    let entry = chart.get(switch.key).filter(|entry| off(switch.key, &entry.value))?;
+    let entry = chart.get(switch.key).filter(|entry| is_off(switch.key, &entry.value))?;
     let fault = Fault::at(
         Code::ValuesRemovesComponent,
         entry.at,
@@ -94,20 +94,24 @@ fn fault(chart: &Chart<'_>, switch: &Switch) -> Option<Fault> {
     let slipped = slipped.is_some_and(|budget| budget.value.data == Data::Null);
     let fault = fault.renders("nothing of it");
     Some(match (gone, slipped) {
-        (true, _) => fault.info().so("this cluster does not have it").fix("leave it so"),
+        (true, _) => {
+            fault.info().consequence("this cluster does not have it").advice("leave it so")
+        }
         (_, true) => fault
-            .so(format!("the next upgrade deletes {}", switch.loss))
-            .fix("indent it below podDisruptionBudget, if it is the PDB that is to be off"),
-        _ => fault.so(format!("the next upgrade deletes {}", switch.loss)).fix(format!(
-            "remove the line, or accept it with --accept values-removes-component={}",
-            chart.values.release.home.key(switch.key)
-        )),
+            .consequence(format!("the next upgrade deletes {}", switch.loss))
+            .advice("indent it below podDisruptionBudget, if it is the PDB that is to be off"),
+        _ => {
+            fault.consequence(format!("the next upgrade deletes {}", switch.loss)).advice(format!(
+                "remove the line, or accept it with --accept values-removes-component={}",
+                chart.values.release.home.key(switch.key)
+            ))
+        }
     })
 }
 
 /// Returns whether this value disables the component. A subchart condition only reacts to `false`,
 /// but a template's `if` also treats null as off.
-fn off(key: &str, value: &Node) -> bool {
+fn is_off(key: &str, value: &Node) -> bool {
     match value.data {
         Data::Flag(flag) => !flag,
         Data::Null => key == "worker.enabled" || key.ends_with(".enable"),
@@ -116,16 +120,16 @@ fn off(key: &str, value: &Node) -> bool {
 }
 
 /// Returns whether `path` belongs to a disabled component.
-pub(super) fn within_off(chart: &Chart<'_>, path: &str) -> bool {
+pub(super) fn is_in_disabled_component(chart: &Chart<'_>, path: &str) -> bool {
     SWITCHES.iter().any(|switch| {
         let home = switch.key.rsplit_once('.').map_or("", |(home, _)| home);
         let below = path.strip_prefix(home).is_some_and(|rest| rest.starts_with('.'));
-        below && chart.get(switch.key).is_some_and(|entry| off(switch.key, &entry.value))
+        below && chart.get(switch.key).is_some_and(|entry| is_off(switch.key, &entry.value))
     })
 }
 
 /// Returns whether `value` would disable a component if it were moved to `path`.
-pub(super) fn removes(path: &str, value: &Node) -> bool {
+pub(super) fn would_disable(path: &str, value: &Node) -> bool {
     SWITCHES.iter().any(|switch| {
         let below = match switch.key.strip_prefix(path) {
             Some("") => Some(value),

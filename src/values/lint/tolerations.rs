@@ -5,12 +5,12 @@ use crate::gpustack::setting::{Setting, map};
 use crate::gpustack::values::{TOLERATED, tolerations_setting};
 use crate::values::reader::Node;
 
-use super::switches::within_off;
+use super::switches::is_in_disabled_component;
 use super::{Chart, Fault};
 
 /// DaemonSets that must run on every node: the tolerations key, the display name, and the
 /// consequence for a node without them.
-const EVERYWHERE: [(&str, &str, &str); 3] = [
+const NODE_AGENTS: [(&str, &str, &str); 3] = [
     (
         "csi-driver-nfs.node.tolerations",
         "the NFS driver's node plugin",
@@ -29,7 +29,7 @@ const EVERYWHERE: [(&str, &str, &str); 3] = [
 ];
 
 /// Returns whether a toleration is a wildcard for taints that block scheduling or evict pods.
-fn everything(item: &Node) -> bool {
+fn tolerates_everything(item: &Node) -> bool {
     let text = |key| item.find(&[key]).and_then(Node::text).unwrap_or_default();
     text("key").is_empty()
         && text("operator") == "Exists"
@@ -38,10 +38,12 @@ fn everything(item: &Node) -> bool {
 }
 
 /// Reports DaemonSets whose tolerations keep them off nodes that need them.
-fn missing_nodes(chart: &Chart<'_>, found: &mut Vec<Fault>) {
-    for (path, title, consequence) in EVERYWHERE {
-        let Some(entry) = chart.get(path).filter(|_| !within_off(chart, path)) else { continue };
-        if entry.value.items().iter().any(everything) {
+fn check_node_agents(chart: &Chart<'_>, found: &mut Vec<Fault>) {
+    for (path, title, consequence) in NODE_AGENTS {
+        let Some(entry) = chart.get(path).filter(|_| !is_in_disabled_component(chart, path)) else {
+            continue;
+        };
+        if entry.value.items().iter().any(tolerates_everything) {
             continue;
         }
         let fault = Fault::at(
@@ -54,16 +56,16 @@ fn missing_nodes(chart: &Chart<'_>, found: &mut Vec<Fault>) {
         found.push(
             fault
                 .renders("this list alone")
-                .so(consequence)
-                .fix("tolerate everything there, or remove the key")
-                .set(Some(Setting::new(path, vec![every]))),
+                .consequence(consequence)
+                .advice("tolerate everything there, or remove the key")
+                .setting(Some(Setting::new(path, vec![every]))),
         );
     }
 }
 
 /// Appends the toleration faults to `found`.
 pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
-    missing_nodes(chart, found);
+    check_node_agents(chart, found);
     let mut seen = Vec::new();
     for id in chart.components() {
         let info = id.info();
@@ -78,7 +80,7 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
             item.find(&[key]).and_then(Node::text).unwrap_or_default().to_owned()
         };
         let items = entry.value.items();
-        if let Some(item) = items.iter().find(|item| everything(item)) {
+        if let Some(item) = items.iter().find(|item| tolerates_everything(item)) {
             let fault = Fault::at(
                 Code::ToleratesEverything,
                 item.at,
@@ -87,8 +89,8 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
             );
             let fault = fault
                 .renders("as written")
-                .so("evicted pods may be scheduled on the drained node again, and pods on a dead node are never replaced");
-            found.push(fault.fix("name the taint").set(Some(tolerations_setting(id))));
+                .consequence("evicted pods may be scheduled on the drained node again, and pods on a dead node are never replaced");
+            found.push(fault.advice("name the taint").setting(Some(tolerations_setting(id))));
         } else if !items.is_empty()
             && !items.iter().any(|item| TOLERATED.contains(&text(item, "key").as_str()))
         {
@@ -103,8 +105,8 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
             );
             let fault = fault
                 .renders("this list alone")
-                .so("it does not run on control-plane nodes any more");
-            found.push(fault.fix("state those as well").set(Some(tolerations_setting(id))));
+                .consequence("it does not run on control-plane nodes any more");
+            found.push(fault.advice("state those as well").setting(Some(tolerations_setting(id))));
         }
     }
 }
