@@ -13,7 +13,7 @@ use super::selectors::matches;
 
 /// Label that the API server sets on every namespace to the namespace's name
 /// (`pkg/apis/core/v1/defaults.go`, `SetDefaults_Namespace`).
-const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
+const NAMESPACE_NAME_LABEL: &str = "kubernetes.io/metadata.name";
 
 /// A webhook together with the configuration that defines it.
 #[derive(Clone, Copy, Debug)]
@@ -134,8 +134,11 @@ pub enum Called {
 /// With `matchPolicy: Equivalent`, all versions of a resource match. Equivalence across API groups,
 /// which only applies to events, is not modeled.
 pub fn called(snapshot: &Snapshot, webhook: &Webhook, request: &Request<'_>) -> Called {
-    if exempt(request)
-        || !webhook.rules.iter().any(|rule| rule_matches(rule, request, exact(webhook)))
+    if is_exempt(request)
+        || !webhook
+            .rules
+            .iter()
+            .any(|rule| rule_matches(rule, request, requires_exact_version(webhook)))
     {
         return Called::No;
     }
@@ -164,7 +167,7 @@ pub fn called(snapshot: &Snapshot, webhook: &Webhook, request: &Request<'_>) -> 
 
 /// Returns whether the request is for admission configuration. The API server never sends those to
 /// webhooks, so that a broken webhook can be repaired (`predicates/rules/rules.go`).
-fn exempt(request: &Request<'_>) -> bool {
+fn is_exempt(request: &Request<'_>) -> bool {
     request.group == "admissionregistration.k8s.io"
         && matches!(
             request.resource,
@@ -177,7 +180,7 @@ fn exempt(request: &Request<'_>) -> bool {
         )
 }
 
-fn exact(webhook: &Webhook) -> bool {
+fn requires_exact_version(webhook: &Webhook) -> bool {
     webhook.match_policy.as_deref() == Some("Exact")
 }
 
@@ -188,8 +191,8 @@ fn rule_matches(rule: &WebhookRule, request: &Request<'_>, exact_version: bool) 
         |items: &[String], wanted: &str| items.iter().any(|item| item == "*" || item == wanted);
     let scope = match rule.scope.as_deref() {
         None | Some("" | "*") => true,
-        Some("Namespaced") => !cluster_scoped(request),
-        Some("Cluster") => cluster_scoped(request),
+        Some("Namespaced") => !is_cluster_scoped(request),
+        Some("Cluster") => is_cluster_scoped(request),
         Some(_) => false,
     };
     scope
@@ -203,7 +206,7 @@ fn rule_matches(rule: &WebhookRule, request: &Request<'_>, exact_version: bool) 
         })
 }
 
-fn cluster_scoped(request: &Request<'_>) -> bool {
+fn is_cluster_scoped(request: &Request<'_>) -> bool {
     request.namespace.is_none_or(str::is_empty)
         || request.group.is_empty() && request.resource == "namespaces"
 }
@@ -238,8 +241,8 @@ fn namespace_matches(
 pub fn needs_labels(selector: &LabelSelector) -> bool {
     let expressions = selector.match_expressions.iter().map(|requirement| &requirement.key);
     let mut keys = selector.match_labels.iter().map(|(key, _)| key.as_str());
-    keys.any(|key| key != NAMESPACE_NAME)
-        || expressions.into_iter().any(|key| key != NAMESPACE_NAME)
+    keys.any(|key| key != NAMESPACE_NAME_LABEL)
+        || expressions.into_iter().any(|key| key != NAMESPACE_NAME_LABEL)
 }
 
 /// Returns whether a selector matches a namespace. Requirements on the name label are evaluated
@@ -258,11 +261,11 @@ fn selects_namespace(
         },
         Err(missing) => missing,
     };
-    let known = StringMap::from([(NAMESPACE_NAME, name)]);
+    let known = StringMap::from([(NAMESPACE_NAME_LABEL, name)]);
     let mut decided = true;
     let mut hold = |part: &LabelSelector, key: &str| {
-        decided &= key == NAMESPACE_NAME;
-        key != NAMESPACE_NAME || matches(part, &known)
+        decided &= key == NAMESPACE_NAME_LABEL;
+        key != NAMESPACE_NAME_LABEL || matches(part, &known)
     };
     let labels_hold = selector.match_labels.iter().all(|(key, value)| {
         hold(
@@ -293,7 +296,7 @@ fn selects_namespace(
 /// Returns a namespace's labels, including the automatic name label.
 fn labels(namespace: &Namespace) -> StringMap {
     let mut labels = (*namespace.metadata.labels).clone();
-    labels.insert(NAMESPACE_NAME.into(), namespace.metadata.name.as_str().into());
+    labels.insert(NAMESPACE_NAME_LABEL.into(), namespace.metadata.name.as_str().into());
     labels
 }
 
@@ -307,13 +310,13 @@ pub fn fails_closed(webhook: &Webhook) -> bool {
 }
 
 /// API groups that kubectl and the controllers write to during a drain.
-const DRAINED: [&str; 6] = ["*", "", "apps", "batch", "discovery.k8s.io", "policy"];
+const DRAIN_API_GROUPS: [&str; 6] = ["*", "", "apps", "batch", "discovery.k8s.io", "policy"];
 
 /// Returns whether the webhook matches an API group that a drain writes to. Other webhooks cannot
 /// delay any pod.
 pub fn concerns_drains(webhook: &Webhook) -> bool {
     let mut groups = webhook.rules.iter().flat_map(|rule| &rule.api_groups);
-    groups.any(|group| DRAINED.contains(&group.as_str()))
+    groups.any(|group| DRAIN_API_GROUPS.contains(&group.as_str()))
 }
 
 /// Returns whether an outage of the webhook rejects every pod CREATE or every pod UPDATE in at
@@ -333,7 +336,10 @@ pub fn covers_pods(snapshot: &Snapshot, webhook: &Webhook) -> bool {
         && webhook.match_conditions.is_empty()
         && webhook.object_selector.as_ref().is_none_or(empty)
         && [Operation::Create, Operation::Update].into_iter().any(|operation| {
-            webhook.rules.iter().any(|rule| rule_matches(rule, &pods(operation), exact(webhook)))
+            webhook
+                .rules
+                .iter()
+                .any(|rule| rule_matches(rule, &pods(operation), requires_exact_version(webhook)))
         })
         && webhook.namespace_selector.as_ref().is_none_or(|selector| {
             snapshot.namespaces.all().map_or(true, |all| {
@@ -343,9 +349,9 @@ pub fn covers_pods(snapshot: &Snapshot, webhook: &Webhook) -> bool {
 }
 
 /// Maximum number of lines that [`affected_requests`] returns.
-const LINES: usize = 8;
+const MAX_LINES: usize = 8;
 /// Maximum number of names listed on one line.
-const NAMES: usize = 4;
+const MAX_NAMES_PER_LINE: usize = 4;
 
 /// Describes the requests that are rejected while the webhooks are down.
 ///
@@ -356,7 +362,7 @@ pub fn affected_requests(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Vec<Stri
     let mut refused: BTreeMap<(String, String), BTreeSet<Operation>> = BTreeMap::new();
     for webhook in webhooks.iter().filter(|webhook| fails_closed(webhook)) {
         for rule in &webhook.rules {
-            let Some(place) = place(snapshot, webhook, rule) else { continue };
+            let Some(place) = describe_scope(snapshot, webhook, rule) else { continue };
             let operations = Operation::ALL.iter().filter(|operation| {
                 rule.operations.iter().any(|item| item == "*" || item == operation.as_str())
             });
@@ -381,12 +387,12 @@ pub fn affected_requests(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Vec<Stri
         .map(|((_, place, operations), resources)| {
             let operations: Vec<String> =
                 operations.into_iter().map(|operation| operation.as_str().to_lowercase()).collect();
-            format!("{} {}{place}", operations.join(" or "), some_of(&resources))
+            format!("{} {}{place}", operations.join(" or "), abbreviated_list(&resources))
         })
         .collect();
-    if lines.len() > LINES {
-        let more = lines.len() - (LINES - 1);
-        lines.truncate(LINES - 1);
+    if lines.len() > MAX_LINES {
+        let more = lines.len() - (MAX_LINES - 1);
+        lines.truncate(MAX_LINES - 1);
         lines.push(format!("and {more} more"));
     }
     lines
@@ -415,8 +421,8 @@ pub fn no_new_pods(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Option<String>
 }
 
 /// Joins the first few names and counts the rest.
-fn some_of<T: AsRef<str>>(names: &[T]) -> String {
-    let shown: Vec<&str> = names.iter().take(NAMES).map(AsRef::as_ref).collect();
+fn abbreviated_list<T: AsRef<str>>(names: &[T]) -> String {
+    let shown: Vec<&str> = names.iter().take(MAX_NAMES_PER_LINE).map(AsRef::as_ref).collect();
     match names.len() - shown.len() {
         0 => shown.join(", "),
         more => format!("{} and {more} more", shown.join(", ")),
@@ -448,7 +454,7 @@ fn resource_name(group: &str, resource: &str) -> String {
 ///
 /// The namespace selector does not apply to cluster-scoped objects, but rules rarely state whether
 /// their resources are cluster-scoped.
-fn place(snapshot: &Snapshot, webhook: &Webhook, rule: &WebhookRule) -> Option<String> {
+fn describe_scope(snapshot: &Snapshot, webhook: &Webhook, rule: &WebhookRule) -> Option<String> {
     let scope = rule.scope.as_deref();
     let mut text = String::new();
     if let Some(selector) = webhook.object_selector.as_ref().filter(|selector| !empty(selector)) {
@@ -464,7 +470,7 @@ fn place(snapshot: &Snapshot, webhook: &Webhook, rule: &WebhookRule) -> Option<S
                 let (inside, outside): (Vec<_>, Vec<_>) =
                     all.iter().partition(|namespace| matches(selector, &labels(namespace)));
                 let names = |namespaces: &[&Namespace]| {
-                    some_of(
+                    abbreviated_list(
                         &namespaces
                             .iter()
                             .map(|namespace| namespace.metadata.name.as_str())
@@ -500,7 +506,7 @@ fn selector_text(selector: &LabelSelector) -> String {
     use crate::cluster::objects::SelectorOperator as Operator;
     let equal = selector.match_labels.iter().map(|(key, value)| format!("{key}={value}"));
     let expressions = selector.match_expressions.iter().map(|requirement| {
-        let (key, values) = (&requirement.key, some_of(&requirement.values));
+        let (key, values) = (&requirement.key, abbreviated_list(&requirement.values));
         match requirement.operator {
             Operator::In => format!("{key} in ({values})"),
             Operator::NotIn => format!("{key} notin ({values})"),
@@ -669,7 +675,7 @@ mod tests {
     }
 
     #[test]
-    fn the_namespace_selector() {
+    fn namespace_selector_matches_by_name_and_labels() {
         let cluster = snapshot(NAMESPACES);
         let webhook = hook("CREATE", "", "pods, nodes", &format!("namespaceSelector: {EXCLUDED}"));
         let labels = StringMap::new();
@@ -777,7 +783,7 @@ mod tests {
     }
 
     #[test]
-    fn covering_pods() {
+    fn detects_webhooks_that_block_all_pods() {
         let cluster = snapshot(NAMESPACES);
         let covers = |more: &str| covers_pods(&cluster, &hook("UPDATE", "", "pods", more));
         assert!(covers(""));
@@ -796,7 +802,7 @@ mod tests {
     }
 
     #[test]
-    fn the_blast_radius_adds_operations_up() {
+    fn affected_requests_merge_operations() {
         let cluster = snapshot(NAMESPACES);
         let excluded = format!("namespaceSelector: {EXCLUDED}");
         let hooks = [
@@ -834,7 +840,7 @@ mod tests {
     }
 
     #[test]
-    fn the_blast_radius_of_a_selector_that_matches_nothing_or_everything() {
+    fn affected_requests_with_selectors_matching_nothing_or_everything() {
         let cluster = snapshot(NAMESPACES);
         let lines = |more: &str, scope: Option<&str>| {
             let mut webhook = hook("CREATE", "g", "things", more);
@@ -864,7 +870,7 @@ mod tests {
     }
 
     #[test]
-    fn the_blast_radius_is_bounded() {
+    fn affected_requests_are_truncated() {
         let hooks: Vec<Webhook> = (0..12)
             .map(|index| {
                 hook(
@@ -911,7 +917,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_not_read_is_told() {
+    fn unread_configurations_are_reported() {
         let cluster = without(
             &[Kind::ValidatingWebhookConfiguration],
             "{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, \
@@ -924,7 +930,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_configuration_of_admission_is_exempt() {
+    fn only_admission_configuration_is_exempt() {
         let none = StringMap::new();
         for (group, resource, called) in [
             ("admissionregistration.k8s.io", "validatingwebhookconfigurations", false),

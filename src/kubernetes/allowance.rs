@@ -13,7 +13,7 @@ use crate::cluster::objects::{
 };
 use crate::cluster::pods::Pods;
 use crate::cluster::snapshot::{NotRead, Snapshot};
-use crate::kubernetes::by_label::ByLabel;
+use crate::kubernetes::by_label::LabelIndex;
 use crate::kubernetes::disruption::{self, Counted, Status};
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, Owner, WorkloadKey};
@@ -36,11 +36,11 @@ pub struct Guarded<'a> {
 }
 
 /// Function that returns an HPA's minimum or maximum replica count.
-type Limit = dyn Fn(&HorizontalPodAutoscaler) -> i64;
+type ReplicaLimit = dyn Fn(&HorizontalPodAutoscaler) -> i64;
 
 impl Guarded<'_> {
     /// Returns the number of selected pods when the HPA is at the given limit.
-    fn pods_at(&self, limit: &Limit) -> i64 {
+    fn pods_at(&self, limit: &ReplicaLimit) -> i64 {
         // Scaling only changes the count if the PDB selects all of the workload's pods.
         let scaler =
             self.autoscaler.filter(|_| self.scale.is_none_or(|scale| scale == self.replicas));
@@ -107,7 +107,7 @@ pub fn reviews<'a>(
 ) -> (Vec<Review<'a>>, Vec<NotRead>) {
     let (mut reviews, mut unread) = (Vec::new(), Vec::new());
     for alike in budgets.chunk_by(|one, next| one.metadata.namespace == next.metadata.namespace) {
-        match Selectable::new(snapshot, &alike[0].metadata.namespace) {
+        match NamespaceIndex::new(snapshot, &alike[0].metadata.namespace) {
             Ok(selectable) => {
                 reviews.extend(alike.iter().map(|budget| review(&selectable, budget)))
             }
@@ -117,7 +117,7 @@ pub fn reviews<'a>(
     (reviews, unread)
 }
 
-fn review<'a>(selectable: &Selectable<'a>, budget: &'a PodDisruptionBudget) -> Review<'a> {
+fn review<'a>(selectable: &NamespaceIndex<'a>, budget: &'a PodDisruptionBudget) -> Review<'a> {
     let snapshot = selectable.snapshot;
     let guarded = selectable.guarded(budget);
     let counted: Vec<Counted<'a>> = guarded
@@ -143,7 +143,7 @@ fn review<'a>(selectable: &Selectable<'a>, budget: &'a PodDisruptionBudget) -> R
     });
     let (at_best, ever) = match unread {
         Some(missing) => (None, Ever::Unknown(missing)),
-        None => ever(budget, &guarded, &computed),
+        None => best_case(budget, &guarded, &computed),
     };
     Review {
         budget,
@@ -157,7 +157,7 @@ fn review<'a>(selectable: &Selectable<'a>, budget: &'a PodDisruptionBudget) -> R
 }
 
 /// Returns the PDB's best-case status and whether it can ever allow an eviction.
-fn ever(
+fn best_case(
     budget: &PodDisruptionBudget,
     guarded: &[Guarded<'_>],
     computed: &Result<Status, NotRead>,
@@ -169,7 +169,7 @@ fn ever(
     }
     let most = |scaler: &HorizontalPodAutoscaler| scaler.spec.max_replicas;
     let fewest = |scaler: &HorizontalPodAutoscaler| scaler.spec.min_replicas.unwrap_or(1);
-    let Some(best) = ideal(budget, guarded, &most) else {
+    let Some(best) = status_if_all_ready(budget, guarded, &most) else {
         return (
             None,
             Ever::Uncomputable("its share is neither a number nor a percentage".to_owned()),
@@ -178,7 +178,10 @@ fn ever(
     let ever = match best.allowed() {
         _ if guarded.iter().all(|guarded| guarded.pods_at(&most) == 0) => Ever::Nothing,
         0 => Ever::Never,
-        allowed if ideal(budget, guarded, &fewest).is_some_and(|worst| worst.allowed() == 0) => {
+        allowed
+            if status_if_all_ready(budget, guarded, &fewest)
+                .is_some_and(|worst| worst.allowed() == 0) =>
+        {
             Ever::AboveFewest(allowed)
         }
         allowed => Ever::Allows(allowed),
@@ -189,7 +192,11 @@ fn ever(
 /// Returns the status with every replica present and Ready, or `None` if the threshold is neither a
 /// number nor a percentage. Pods without a controller count as healthy, but do not add to the
 /// expected count when that is based on controller scale.
-fn ideal(budget: &PodDisruptionBudget, guarded: &[Guarded<'_>], limit: &Limit) -> Option<Status> {
+fn status_if_all_ready(
+    budget: &PodDisruptionBudget,
+    guarded: &[Guarded<'_>],
+    limit: &ReplicaLimit,
+) -> Option<Status> {
     let healthy: i64 = guarded.iter().map(|guarded| guarded.pods_at(limit)).sum();
     let controlled = guarded.iter().filter(|guarded| guarded.key.is_some());
     let scale: Option<i64> =
@@ -205,13 +212,13 @@ fn ideal(budget: &PodDisruptionBudget, guarded: &[Guarded<'_>], limit: &Limit) -
 }
 
 /// Index of the pods and workloads that the PDBs of one namespace can select.
-struct Selectable<'a> {
+struct NamespaceIndex<'a> {
     snapshot: &'a Snapshot,
     namespace: &'a str,
     pods: Pods<'a>,
-    pods_by_label: ByLabel,
+    pods_by_label: LabelIndex,
     templates: Vec<Template<'a>>,
-    templates_by_label: ByLabel,
+    templates_by_label: LabelIndex,
     /// HPAs by the kind and name of their scale target.
     autoscalers: HashMap<(&'a str, &'a str), &'a HorizontalPodAutoscaler>,
 }
@@ -225,9 +232,9 @@ struct Template<'a> {
 }
 
 /// Workloads covered by a PDB, keyed so that pods without a controller sort last.
-type Found<'a> = BTreeMap<(bool, Option<WorkloadKey>), Guarded<'a>>;
+type GuardedByKey<'a> = BTreeMap<(bool, Option<WorkloadKey>), Guarded<'a>>;
 
-impl<'a> Selectable<'a> {
+impl<'a> NamespaceIndex<'a> {
     fn new(snapshot: &'a Snapshot, namespace: &'a str) -> Result<Self, NotRead> {
         let pods = snapshot.pods.in_namespace(namespace)?;
         let mut autoscalers = HashMap::new();
@@ -239,9 +246,9 @@ impl<'a> Selectable<'a> {
         Ok(Self {
             snapshot,
             namespace,
-            pods_by_label: ByLabel::new(pods.iter().map(|pod| &*pod.metadata.labels)),
+            pods_by_label: LabelIndex::new(pods.iter().map(|pod| &*pod.metadata.labels)),
             pods,
-            templates_by_label: ByLabel::new(templates.iter().map(|template| template.labels)),
+            templates_by_label: LabelIndex::new(templates.iter().map(|template| template.labels)),
             templates,
             autoscalers,
         })
@@ -253,7 +260,7 @@ impl<'a> Selectable<'a> {
         let Some(selector) = &budget.spec.selector else {
             return Vec::new();
         };
-        let mut found = Found::new();
+        let mut found = GuardedByKey::new();
         let templates = self.templates_by_label.matching(selector);
         for template in templates.into_iter().map(|place| &self.templates[place]) {
             let key = WorkloadKey {
@@ -283,7 +290,11 @@ impl<'a> Selectable<'a> {
         found.into_values().collect()
     }
 
-    fn entry<'f>(&self, found: &'f mut Found<'a>, key: Option<WorkloadKey>) -> &'f mut Guarded<'a> {
+    fn entry<'f>(
+        &self,
+        found: &'f mut GuardedByKey<'a>,
+        key: Option<WorkloadKey>,
+    ) -> &'f mut Guarded<'a> {
         let scaler = |key: &WorkloadKey| {
             self.autoscalers.get(&(key.kind.as_str(), key.name.as_str())).copied()
         };
@@ -299,7 +310,7 @@ impl<'a> Selectable<'a> {
 
 /// Returns the workloads read from a namespace, except ReplicaSets that have a controller.
 fn templates<'a>(snapshot: &'a Snapshot, namespace: &str) -> Vec<Template<'a>> {
-    fn of<'a>(
+    fn workload_template<'a>(
         kind: &'static str,
         meta: &'a Meta,
         replicas: Option<i64>,
@@ -312,7 +323,7 @@ fn templates<'a>(snapshot: &'a Snapshot, namespace: &str) -> Vec<Template<'a>> {
     let mut found: Vec<Template<'a>> = deployments
         .iter()
         .map(|deployment| {
-            of(
+            workload_template(
                 "Deployment",
                 &deployment.metadata,
                 deployment.spec.replicas,
@@ -320,20 +331,18 @@ fn templates<'a>(snapshot: &'a Snapshot, namespace: &str) -> Vec<Template<'a>> {
             )
         })
         .collect();
-    found.extend(
-        stateful_sets
-            .iter()
-            .map(|set| of("StatefulSet", &set.metadata, set.spec.replicas, &set.spec.template)),
-    );
+    found.extend(stateful_sets.iter().map(|set| {
+        workload_template("StatefulSet", &set.metadata, set.spec.replicas, &set.spec.template)
+    }));
     for (kind, sets) in [
         ("ReplicaSet", &snapshot.replica_sets),
         ("ReplicationController", &snapshot.replication_controllers),
     ] {
         let sets = sets.in_namespace(namespace).unwrap_or_default().iter();
         let alone = sets.filter(|set| set.metadata.controller().is_none());
-        found.extend(
-            alone.map(|set| of(kind, &set.metadata, set.spec.replicas, &set.spec.template)),
-        );
+        found.extend(alone.map(|set| {
+            workload_template(kind, &set.metadata, set.spec.replicas, &set.spec.template)
+        }));
     }
     found
 }
@@ -376,7 +385,7 @@ mod tests {
     const OVER_WEB: &str = "selector: {matchLabels: {app: web}}";
 
     #[test]
-    fn never_is_told_from_not_now() {
+    fn distinguishes_permanent_from_temporary_blocks() {
         let ask = |replicas, ready, number: &str| {
             outlook(&cluster(replicas, ready, &format!("{{{OVER_WEB}, {number}}}"), ""))
         };
@@ -429,7 +438,7 @@ mod tests {
     }
 
     #[test]
-    fn replicas_are_those_that_the_owner_wants() {
+    fn uses_the_desired_replica_count() {
         for kind in ["ReplicaSet", "StatefulSet"] {
             let labels = "metadata: {labels: {app: web}}";
             let owner = format!(
@@ -450,7 +459,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pod_that_goes_is_not_healthy() {
+    fn terminating_and_disrupted_pods_are_unhealthy() {
         let pods = |metadata: &str, status: &str| {
             let text = cluster(2, 2, &format!("{{{OVER_WEB}, minAvailable: 1}}"), "")
                 .replace("name: web-1-0, ", &format!("name: web-1-0, {metadata}"))
@@ -465,7 +474,7 @@ mod tests {
     }
 
     #[test]
-    fn a_share_over_pods_without_a_scale_is_never_computed() {
+    fn max_unavailable_is_uncomputable_without_a_scale() {
         let job = "---\n{apiVersion: v1, kind: Pod, metadata: {name: job-1, namespace: app, \
             labels: {app: web}, ownerReferences: [{apiVersion: batch/v1, kind: Job, name: job, \
             controller: true}]}}\n---\n{apiVersion: batch/v1, kind: Job, metadata: {name: job, \
@@ -482,7 +491,7 @@ mod tests {
     }
 
     #[test]
-    fn an_autoscaler_decides_how_many_there_can_be() {
+    fn hpa_limits_bound_the_replica_count() {
         let scaler = |most| {
             format!(
                 "---\n{{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: \
@@ -504,7 +513,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_not_read_is_not_decided() {
+    fn unread_owner_gives_unknown() {
         for share in ["maxUnavailable: 1", "minAvailable: 2", "minAvailable: 3"] {
             let text = cluster(3, 3, &format!("{{{OVER_WEB}, {share}}}"), "");
             let mut snapshot = testing::without(&[Kind::ReplicaSet], &text);

@@ -22,14 +22,14 @@ pub fn autoscaler(snapshot: &Snapshot) -> Option<String> {
 }
 
 fn is_autoscaler(deployment: &Deployment) -> bool {
-    const NAMES: [&str; 3] = ["app.kubernetes.io/name", "k8s-app", "app"];
+    const NAME_LABELS: [&str; 3] = ["app.kubernetes.io/name", "k8s-app", "app"];
     if deployment.spec.replicas == Some(0) {
         return false;
     }
     let labels = [&deployment.metadata.labels, &deployment.spec.template.metadata.labels];
     deployment.metadata.name == CLUSTER_AUTOSCALER
         || labels.iter().any(|labels| {
-            NAMES.iter().any(|name| {
+            NAME_LABELS.iter().any(|name| {
                 labels.get(*name).is_some_and(|value| value.ends_with(CLUSTER_AUTOSCALER))
             })
         })
@@ -39,12 +39,12 @@ fn is_autoscaler(deployment: &Deployment) -> bool {
             .spec
             .containers
             .iter()
-            .any(|container| is_its_image(&container.image))
+            .any(|container| is_autoscaler_image(&container.image))
 }
 
 /// Returns whether an image is Cluster Autoscaler's, ignoring registry and tag. Matches by prefix
 /// because some builds append the architecture.
-fn is_its_image(image: &str) -> bool {
+fn is_autoscaler_image(image: &str) -> bool {
     image.rsplit('/').next().is_some_and(|name| name.starts_with(CLUSTER_AUTOSCALER))
 }
 

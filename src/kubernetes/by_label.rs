@@ -10,51 +10,58 @@ use crate::kubernetes::selectors::matches;
 /// Index from labels to positions in a list of objects. Objects with identical labels share one
 /// entry, so a selector is evaluated once per distinct label set.
 #[derive(Clone, Debug, Default)]
-pub struct ByLabel {
+pub struct LabelIndex {
     /// Distinct label sets, each with the positions of the objects that have it.
-    kinds: Vec<(StringMap, Vec<usize>)>,
+    label_sets: Vec<(StringMap, Vec<usize>)>,
     /// For each label, the indexes of the label sets that contain it.
-    with: HashMap<(Shared<String>, CompactString), Vec<usize>>,
+    sets_with_label: HashMap<(Shared<String>, CompactString), Vec<usize>>,
 }
 
-impl ByLabel {
+impl LabelIndex {
     /// Builds the index from the labels of each object.
     pub fn new<'l>(all: impl Iterator<Item = &'l StringMap>) -> Self {
         let mut known = Self::default();
-        let mut kinds: HashMap<&StringMap, usize> = HashMap::default();
-        for (place, labels) in all.enumerate() {
-            let kind = *kinds.entry(labels).or_insert_with(|| {
+        let mut label_sets: HashMap<&StringMap, usize> = HashMap::default();
+        for (position, labels) in all.enumerate() {
+            let set = *label_sets.entry(labels).or_insert_with(|| {
                 for (key, value) in labels {
-                    let with = known.with.entry((key.clone(), value.clone())).or_default();
-                    with.push(known.kinds.len());
+                    let sets_with_label =
+                        known.sets_with_label.entry((key.clone(), value.clone())).or_default();
+                    sets_with_label.push(known.label_sets.len());
                 }
-                known.kinds.push((labels.clone(), Vec::new()));
-                known.kinds.len() - 1
+                known.label_sets.push((labels.clone(), Vec::new()));
+                known.label_sets.len() - 1
             });
-            known.kinds[kind].1.push(place);
+            known.label_sets[set].1.push(position);
         }
         known
     }
 
     /// Returns the sorted positions of the objects that match the selector.
     pub fn matching(&self, selector: &LabelSelector) -> Vec<usize> {
-        let with = |(key, value): (&Shared<String>, &CompactString)| {
-            let kinds = self.with.get(&(key.clone(), value.clone()));
-            kinds.map(Vec::as_slice).unwrap_or_default()
+        let sets_with_label = |(key, value): (&Shared<String>, &CompactString)| {
+            let label_sets = self.sets_with_label.get(&(key.clone(), value.clone()));
+            label_sets.map(Vec::as_slice).unwrap_or_default()
         };
-        let in_kind = |(labels, places): &(StringMap, Vec<usize>)| {
-            matches(selector, labels).then(|| places.clone())
+        let matching_positions = |(labels, positions): &(StringMap, Vec<usize>)| {
+            matches(selector, labels).then(|| positions.clone())
         };
         // A match must have every label in `matchLabels`, so scan only the rarest label's entries.
-        let mut places: Vec<usize> =
-            match selector.match_labels.iter().map(with).min_by_key(|kinds| kinds.len()) {
-                Some(kinds) => {
-                    kinds.iter().filter_map(|kind| in_kind(&self.kinds[*kind])).flatten().collect()
-                }
-                None => self.kinds.iter().filter_map(in_kind).flatten().collect(),
-            };
-        places.sort_unstable();
-        places
+        let mut positions: Vec<usize> = match selector
+            .match_labels
+            .iter()
+            .map(sets_with_label)
+            .min_by_key(|label_sets| label_sets.len())
+        {
+            Some(label_sets) => label_sets
+                .iter()
+                .filter_map(|set| matching_positions(&self.label_sets[*set]))
+                .flatten()
+                .collect(),
+            None => self.label_sets.iter().filter_map(matching_positions).flatten().collect(),
+        };
+        positions.sort_unstable();
+        positions
     }
 }
 
@@ -72,15 +79,15 @@ mod tests {
 
     proptest! {
         #[test]
-        fn all_that_match_are_found_and_no_others(
+        fn index_agrees_with_a_full_scan(
             objects in prop::collection::vec([0..3_u8, 0..3_u8, 0..3_u8], 0..8),
             wanted in [0..3_u8, 0..3_u8, 0..3_u8],
             expression in prop::sample::select(vec!["", "a", "!b", "c in (1,2)"]),
         ) {
             let objects: Vec<StringMap> = objects.iter().map(|object| labels(object)).collect();
             let selector = LabelSelector { match_labels: labels(&wanted), ..parse(expression).unwrap() };
-            let matching: Vec<usize> = (0..objects.len()).filter(|place| matches(&selector, &objects[*place])).collect();
-            prop_assert_eq!(ByLabel::new(objects.iter()).matching(&selector), matching);
+            let matching: Vec<usize> = (0..objects.len()).filter(|position| matches(&selector, &objects[*position])).collect();
+            prop_assert_eq!(LabelIndex::new(objects.iter()).matching(&selector), matching);
         }
     }
 }

@@ -157,7 +157,7 @@ mod tests {
 {apiVersion: v1, kind: Pod, metadata: {name: q, namespace: n, labels: {a: b}}, spec: {nodeName: y}, status: {conditions: [{type: Ready, status: 'False'}]}}
 ";
 
-    fn told(snapshot: &Snapshot) -> Vec<String> {
+    fn describe_backends(snapshot: &Snapshot) -> Vec<String> {
         called(snapshot)
             .iter()
             .map(|called| {
@@ -176,19 +176,19 @@ mod tests {
     }
 
     #[test]
-    fn who_answers() {
+    fn resolves_backends() {
         assert_eq!(
-            told(&snapshot(CLUSTER)),
+            describe_backends(&snapshot(CLUSTER)),
             ["Webhook v true p", "ApiService v1.a true elsewhere", "Conversion c.x true p"]
         );
-        assert_eq!(told(&without(&[Kind::Pod], ""))[..], Vec::<String>::new()[..]);
+        assert_eq!(describe_backends(&without(&[Kind::Pod], ""))[..], Vec::<String>::new()[..]);
     }
 
     #[test]
-    fn what_was_not_read() {
+    fn unread_kinds_are_reported() {
         let unread = super::unread(&without(&[Kind::ApiService], CLUSTER));
         assert_eq!(unread.len(), 1);
         assert_eq!(unread[0].0, CalledKind::ApiService);
-        assert!(told(&without(&[Kind::Service], ""))[..].is_empty());
+        assert!(describe_backends(&without(&[Kind::Service], ""))[..].is_empty());
     }
 }

@@ -11,10 +11,11 @@ use crate::cluster::pods::Pods;
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
 /// Annotation that marks the mirror pod of a static pod.
-const MIRROR: &str = "kubernetes.io/config.mirror";
+const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 /// Annotations that k3s and RKE2 set on nodes with an embedded etcd member (`k3s-io/k3s`,
 /// `pkg/etcd/metadata_controller.go`).
-const EMBEDDED: [&str; 2] = ["etcd.k3s.cattle.io/node-name", "etcd.rke2.cattle.io/node-name"];
+const EMBEDDED_ETCD_ANNOTATIONS: [&str; 2] =
+    ["etcd.k3s.cattle.io/node-name", "etcd.rke2.cattle.io/node-name"];
 
 /// The API servers' storage backend.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -69,8 +70,8 @@ impl<'a> ControlPlane<'a> {
         // If listing pods cluster-wide was denied, report that as the missing permission.
         let pods = snapshot.pods.in_namespace("kube-system");
         let pods = pods.map_err(|unread| snapshot.pods.all().err().unwrap_or(unread))?;
-        let servers = servers(snapshot, &pods);
-        let (store, mut voters) = members(snapshot, &pods, &servers)?;
+        let servers = find_api_servers(snapshot, &pods);
+        let (store, mut voters) = find_store_and_voters(snapshot, &pods, &servers)?;
         voters.sort_by(|a, b| a.node.metadata.name.cmp(&b.node.metadata.name));
         voters.dedup_by(|a, b| std::ptr::eq(a.node, b.node));
         Ok(Self { store, voters, servers })
@@ -100,14 +101,14 @@ impl<'a> ControlPlane<'a> {
 }
 
 /// Labels that installers put on control plane nodes.
-const ROLES: [&str; 3] = [
+const ROLE_LABELS: [&str; 3] = [
     "node-role.kubernetes.io/control-plane",
     "node-role.kubernetes.io/master",
     "node-role.kubernetes.io/etcd",
 ];
 
-fn labelled(node: &Node) -> bool {
-    ROLES.iter().any(|role| node.metadata.labels.contains_key(*role))
+fn has_role_label(node: &Node) -> bool {
+    ROLE_LABELS.iter().any(|role| node.metadata.labels.contains_key(*role))
 }
 
 /// Returns whether a node appears to run a control plane component. This is the fallback when there
@@ -115,7 +116,8 @@ fn labelled(node: &Node) -> bool {
 pub fn may_belong(snapshot: &Snapshot, node: &str) -> bool {
     let part =
         |pod: &Pod| ["etcd", "kube-apiserver"].iter().any(|component| is_component(pod, component));
-    snapshot.nodes.find("", node).is_some_and(labelled) || snapshot.pods.seen_on(node).any(part)
+    snapshot.nodes.find("", node).is_some_and(has_role_label)
+        || snapshot.pods.seen_on(node).any(part)
 }
 
 /// Returns the node with the given address or name.
@@ -151,13 +153,13 @@ fn is_component(pod: &Pod, component: &str) -> bool {
 }
 
 fn is_static(meta: &Meta) -> bool {
-    meta.annotations.contains_key(MIRROR)
+    meta.annotations.contains_key(MIRROR_ANNOTATION)
         || meta.controller().is_some_and(|owner| owner.kind == "Node")
 }
 
 /// Finds the API servers from the endpoints of the `kubernetes` Service, in which each server
 /// renews its own entry (`pkg/controlplane/reconcilers/lease.go`). Falls back to their pods.
-fn servers<'a>(snapshot: &'a Snapshot, pods: &Pods<'a>) -> Vec<Server<'a>> {
+fn find_api_servers<'a>(snapshot: &'a Snapshot, pods: &Pods<'a>) -> Vec<Server<'a>> {
     let of_node = |node: &Node| {
         let here = |pod: &&Pod| {
             is_component(pod, "kube-apiserver") && pod.node() == Some(&node.metadata.name)
@@ -186,7 +188,7 @@ fn servers<'a>(snapshot: &'a Snapshot, pods: &Pods<'a>) -> Vec<Server<'a>> {
 }
 
 /// Detects the storage backend and the nodes that run its voting members.
-fn members<'a>(
+fn find_store_and_voters<'a>(
     snapshot: &'a Snapshot,
     pods: &Pods<'a>,
     servers: &[Server<'a>],
@@ -209,7 +211,9 @@ fn members<'a>(
         return Ok((Store::Etcd, voters.collect()));
     }
     let embedded = |node: &&Node| {
-        EMBEDDED.iter().any(|annotation| node.metadata.annotations.contains_key(*annotation))
+        EMBEDDED_ETCD_ANNOTATIONS
+            .iter()
+            .any(|annotation| node.metadata.annotations.contains_key(*annotation))
     };
     let found: Vec<Voter<'a>> =
         nodes.iter().filter(embedded).filter_map(|node| voter(node, None)).collect();
@@ -246,7 +250,7 @@ fn members<'a>(
         // Every API server publishes an endpoint, so the EndpointSlices were not read. Servers that
         // are not pods appear nowhere else. The absence of labeled nodes implies a managed control
         // plane only if the snapshot covers the whole cluster.
-        [] if snapshot.whole() && !nodes.is_empty() && !nodes.iter().any(labelled) => {
+        [] if snapshot.whole() && !nodes.is_empty() && !nodes.iter().any(has_role_label) => {
             Store::Provider
         }
         [] => {
@@ -333,7 +337,7 @@ mod tests {
     use crate::kubernetes::testing;
 
     #[test]
-    fn no_marked_node_tells_of_a_whole_cluster_alone() {
+    fn missing_role_labels_imply_a_provider_only_in_a_complete_snapshot() {
         let mut snapshot = testing::without(
             &[Kind::EndpointSlice],
             "{apiVersion: v1, kind: Node, metadata: {name: n1}}",
@@ -344,7 +348,7 @@ mod tests {
     }
 
     #[test]
-    fn members_on_controllers_of_k0s_that_are_no_nodes_may_answer_or_not() {
+    fn k0s_members_outside_the_cluster_give_unknown() {
         let controllers = |elsewhere: &str| {
             let text = format!(
                 "{{apiVersion: v1, kind: Node, metadata: {{name: c-1}}, status: {{addresses: [{{address: 10.0.0.1}}], nodeInfo: {{kubeletVersion: v1.36.2+k0s}}}}}}
@@ -362,7 +366,7 @@ mod tests {
     }
 
     #[test]
-    fn hosts_of_addresses() {
+    fn extracts_hosts_from_addresses() {
         for (address, expected) in [
             ("https://10.0.0.1:2379", "10.0.0.1"),
             ("https://[fd00::1]:6443/path", "fd00::1"),

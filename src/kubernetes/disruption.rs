@@ -80,7 +80,7 @@ pub fn status(
             return Ok(Status::Computed { healthy, desired: 0, expected: 0 });
         }
     };
-    let expected = match expected(snapshot, pods) {
+    let expected = match expected_pods(snapshot, pods) {
         Ok(Ok(expected)) => expected,
         Ok(Err(why)) => return Ok(Status::Failed(why)),
         Err(missing) => counted(budget).ok_or(missing)?,
@@ -104,7 +104,10 @@ pub fn counted(budget: &PodDisruptionBudget) -> Option<i64> {
 }
 
 /// Sums the scales of the pods' controllers. Pods without a controller add nothing.
-fn expected(snapshot: &Snapshot, pods: &[Counted<'_>]) -> Result<Result<i64, String>, NotRead> {
+fn expected_pods(
+    snapshot: &Snapshot,
+    pods: &[Counted<'_>],
+) -> Result<Result<i64, String>, NotRead> {
     let mut scales = BTreeMap::new();
     // Pods of the same controller are adjacent, so this skips most repeated lookups.
     let mut last = None;
@@ -113,7 +116,7 @@ fn expected(snapshot: &Snapshot, pods: &[Counted<'_>]) -> Result<Result<i64, Str
             continue;
         };
         last = Some(controller);
-        match scale(snapshot, pod.namespace, controller)? {
+        match controller_scale(snapshot, pod.namespace, controller)? {
             Scale::Of(name, scale) => {
                 scales.insert(name, scale);
             }
@@ -126,7 +129,11 @@ fn expected(snapshot: &Snapshot, pods: &[Counted<'_>]) -> Result<Result<i64, Str
 }
 
 /// Looks up a controller's scale (upstream `finders`).
-fn scale(snapshot: &Snapshot, namespace: &str, owner: &OwnerReference) -> Result<Scale, NotRead> {
+fn controller_scale(
+    snapshot: &Snapshot,
+    namespace: &str,
+    owner: &OwnerReference,
+) -> Result<Scale, NotRead> {
     let same = |uid: &str| uid.is_empty() || owner.uid.is_empty() || uid == owner.uid;
     let gone = || Scale::None(format!("{} {} no longer exists", owner.kind, owner.name));
     let wanted = |kind: &str, replicas: Option<i64>| {
@@ -269,7 +276,7 @@ mod tests {
     }
 
     /// Returns the status of a `minAvailable: 50%` PDB over one pod of a three-replica ReplicaSet.
-    fn half(set_uid: &str, owner_uid: &str, parent: &str) -> Status {
+    fn half_available_status(set_uid: &str, owner_uid: &str, parent: &str) -> Status {
         let cluster = crate::kubernetes::testing::snapshot(&format!(
             "{{apiVersion: apps/v1, kind: ReplicaSet, metadata: {{name: web-1, namespace: web, uid: '{set_uid}', ownerReferences: [{parent}]}}, spec: {{replicas: 3}}}}\n\
              ---\n{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: web, namespace: web}}, spec: {{replicas: 5}}}}"
@@ -288,20 +295,20 @@ mod tests {
     }
 
     #[test]
-    fn the_scale_is_that_of_the_controller_meant() {
+    fn scale_lookup_checks_uid_and_parent() {
         let expects = |status: Status| match status {
             Status::Computed { expected, .. } => Some(expected),
             Status::Failed(_) => None,
         };
         // Handwritten manifests may omit either UID. A different UID means a different object.
-        assert_eq!(expects(half("", "", "")), Some(3));
-        assert_eq!(expects(half("a", "", "")), Some(3));
-        assert_eq!(expects(half("", "a", "")), Some(3));
-        assert_eq!(expects(half("a", "a", "")), Some(3));
-        assert_eq!(expects(half("a", "b", "")), None);
+        assert_eq!(expects(half_available_status("", "", "")), Some(3));
+        assert_eq!(expects(half_available_status("a", "", "")), Some(3));
+        assert_eq!(expects(half_available_status("", "a", "")), Some(3));
+        assert_eq!(expects(half_available_status("a", "a", "")), Some(3));
+        assert_eq!(expects(half_available_status("a", "b", "")), None);
         // A parent Deployment provides the scale. A parent of any other kind does not.
         assert_eq!(
-            expects(half(
+            expects(half_available_status(
                 "",
                 "",
                 "{apiVersion: apps/v1, kind: Deployment, name: web, controller: true}"
@@ -309,7 +316,7 @@ mod tests {
             Some(5)
         );
         assert_eq!(
-            expects(half(
+            expects(half_available_status(
                 "",
                 "",
                 "{apiVersion: example.com/v1, kind: Rollout, name: web, controller: true}"
@@ -319,7 +326,7 @@ mod tests {
     }
 
     /// Returns `Some(false)` if the pod's custom owner has no scale, or `None` if it was not read.
-    fn custom(definition: &str) -> Option<bool> {
+    fn custom_owner_has_scale(definition: &str) -> Option<bool> {
         let cluster = crate::kubernetes::testing::snapshot(&format!(
             "{{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: \
                 {{name: rollouts.example.com}}, spec: {definition}}}"
@@ -347,10 +354,25 @@ mod tests {
                     subresources: {subresources}}}]}}"
             )
         };
-        assert_eq!(custom(&definition("example.com", "Rollout", "v1", "{scale: {}}")), None);
-        assert_eq!(custom(&definition("example.com", "Rollout", "v1", "{}")), Some(false));
-        assert_eq!(custom(&definition("example.com", "Rollout", "v2", "{scale: {}}")), Some(false));
-        assert_eq!(custom(&definition("example.com", "Canary", "v1", "{scale: {}}")), Some(false));
-        assert_eq!(custom(&definition("example.org", "Rollout", "v1", "{scale: {}}")), Some(false));
+        assert_eq!(
+            custom_owner_has_scale(&definition("example.com", "Rollout", "v1", "{scale: {}}")),
+            None
+        );
+        assert_eq!(
+            custom_owner_has_scale(&definition("example.com", "Rollout", "v1", "{}")),
+            Some(false)
+        );
+        assert_eq!(
+            custom_owner_has_scale(&definition("example.com", "Rollout", "v2", "{scale: {}}")),
+            Some(false)
+        );
+        assert_eq!(
+            custom_owner_has_scale(&definition("example.com", "Canary", "v1", "{scale: {}}")),
+            Some(false)
+        );
+        assert_eq!(
+            custom_owner_has_scale(&definition("example.org", "Rollout", "v1", "{scale: {}}")),
+            Some(false)
+        );
     }
 }

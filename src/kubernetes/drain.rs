@@ -57,7 +57,7 @@ pub enum Exception {
 
 impl Exception {
     /// Returns why the drainer does not evict the pod, or `None` if the rule does not apply.
-    fn of(self, pod: &Pod) -> Option<Kept> {
+    fn exemption_for(self, pod: &Pod) -> Option<Kept> {
         let annotation = |key: &str| pod.metadata.annotations.text(key);
         let controller = pod.metadata.controller();
         if pod.finished() || pod.mirror() {
@@ -73,8 +73,8 @@ impl Exception {
             return None;
         }
         match self {
-            Self::Movable => movable(pod).err().map(Kept::Awaited),
-            Self::Accelerated => (!accelerated(pod)).then_some(Kept::NotSelected),
+            Self::Movable => check_movable(pod).err().map(Kept::Awaited),
+            Self::Accelerated => (!requests_gpu(pod)).then_some(Kept::NotSelected),
             Self::All | Self::DoNotDisrupt => Some(Kept::Awaited("no eviction is sent")),
         }
     }
@@ -95,7 +95,7 @@ pub fn outlasts_disruption(pod: &Pod) -> bool {
 }
 
 /// Fails with the reason if the pod prevents Cluster Autoscaler from removing its node.
-fn movable(pod: &Pod) -> Result<(), &'static str> {
+fn check_movable(pod: &Pod) -> Result<(), &'static str> {
     let annotation = |name: &str| {
         let key = format!("cluster-autoscaler.kubernetes.io/{name}");
         pod.metadata.annotations.text(&key).unwrap_or_default()
@@ -124,7 +124,7 @@ fn movable(pod: &Pod) -> Result<(), &'static str> {
 
 /// Returns whether any container requests an NVIDIA GPU (NVIDIA/gpu-operator:
 /// `cmd/gpu-operator/main.go`, gpuPodSpecFilter).
-fn accelerated(pod: &Pod) -> bool {
+fn requests_gpu(pod: &Pod) -> bool {
     let resources = pod.spec.containers.iter().map(|container| &container.resources);
     let mut names = resources.flat_map(|all| all.limits.keys().chain(all.requests.keys()));
     names.any(|name| name.starts_with("nvidia.com/gpu") || name.starts_with("nvidia.com/mig-"))
@@ -247,10 +247,10 @@ pub fn filter(
     {
         return Filtered::Keep(Kept::NotSelected);
     }
-    if skipped(pod, flags, now) {
+    if is_skipped(pod, flags, now) {
         return Filtered::Keep(Kept::Skipped);
     }
-    if let Some(kept) = flags.unlike_kubectl.and_then(|exception| exception.of(pod)) {
+    if let Some(kept) = flags.unlike_kubectl.and_then(|exception| exception.exemption_for(pod)) {
         return Filtered::Keep(kept);
     }
     let controller = pod.metadata.controller();
@@ -294,7 +294,7 @@ pub fn undated(pod: &Pod, flags: &DrainFlags, now: Option<Timestamp>) -> bool {
 }
 
 /// Returns whether `--skip-wait-for-delete-timeout` makes kubectl skip the pod.
-fn skipped(pod: &Pod, flags: &DrainFlags, now: Option<Timestamp>) -> bool {
+fn is_skipped(pod: &Pod, flags: &DrainFlags, now: Option<Timestamp>) -> bool {
     match (pod.metadata.deletion_timestamp.get(), now) {
         (Some(deleted), Some(now)) if flags.skip_wait_for_delete_timeout > 0 => {
             now.as_second() - deleted.as_second() > flags.skip_wait_for_delete_timeout
@@ -309,7 +309,7 @@ mod tests {
     use crate::kubernetes::testing;
 
     #[test]
-    fn the_grace_period_is_the_flags_or_the_pods_own() {
+    fn grace_period_flag_overrides_the_pod() {
         let mut pod = Pod::default();
         let grace = |pod: &Pod, flag: i64| {
             let flags = DrainFlags { grace_period: flag, ..DrainFlags::default() };
@@ -323,7 +323,7 @@ mod tests {
     }
 
     #[test]
-    fn the_filters_in_their_order() {
+    fn filters_apply_in_upstream_order() {
         let cluster = testing::snapshot(
             "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: here, namespace: n}}",
         );
@@ -408,13 +408,13 @@ mod tests {
         ] {
             let text = format!("{{metadata: {{name: p, {metadata}}}, spec: {{{spec}}}}}");
             let pod: Pod = serde_saphyr::from_str(&text).unwrap();
-            let awaited = matches!(exception.of(&pod), Some(Kept::Awaited(_)));
+            let awaited = matches!(exception.exemption_for(&pod), Some(Kept::Awaited(_)));
             assert_eq!(awaited, waits, "{exception:?} {text}");
         }
     }
 
     #[test]
-    fn a_pod_is_passed_over_once_it_has_been_terminating_for_longer() {
+    fn skips_pods_terminating_longer_than_the_timeout() {
         let mut pod = Pod::default();
         pod.metadata.deletion_timestamp =
             "2026-01-01T00:00:00Z".parse::<Timestamp>().unwrap().into();
@@ -435,7 +435,7 @@ mod tests {
     }
 
     #[test]
-    fn the_words_of_a_refusal_name_the_flag() {
+    fn refusal_message_names_the_flag() {
         for refusal in [
             Refusal::DaemonSet,
             Refusal::OrphanedDaemonSet,

@@ -130,7 +130,7 @@ pub fn route<'a>(
                     {ROUTING} cannot call"
             )),
             Some(false) => Route::External(&service.spec.external_name),
-            None => untold(
+            None => unknown_route(
                 namespace,
                 format!(
                     "{name} is an ExternalName, which an API server calls only without {ROUTING}"
@@ -153,7 +153,7 @@ pub fn route<'a>(
                 ));
             }
             None => {
-                return untold(
+                return unknown_route(
                     namespace,
                     format!("{name} is headless, which an API server calls only with {ROUTING}"),
                 );
@@ -163,7 +163,7 @@ pub fn route<'a>(
     if selects_pods(service) {
         Route::Pods(PodRoute { service, port })
     } else {
-        slices(snapshot, service, port)
+        route_from_slices(snapshot, service, port)
     }
 }
 
@@ -189,7 +189,7 @@ fn routes_to_endpoints(snapshot: &Snapshot) -> Option<bool> {
     .reduce(|one, other| one || other)
 }
 
-fn untold(namespace: &str, why: String) -> Route<'static> {
+fn unknown_route(namespace: &str, why: String) -> Route<'static> {
     Route::Unknown(NotRead {
         kind: Kind::Service,
         scope: Scope::Namespace(namespace.to_owned()),
@@ -199,7 +199,11 @@ fn untold(namespace: &str, why: String) -> Route<'static> {
 
 /// Returns the ready endpoints of a Service without a selector. Ports are matched by name
 /// (`pkg/proxy/endpointslicecache.go`).
-fn slices<'a>(snapshot: &'a Snapshot, service: &Service, port: &ServicePort) -> Route<'a> {
+fn route_from_slices<'a>(
+    snapshot: &'a Snapshot,
+    service: &Service,
+    port: &ServicePort,
+) -> Route<'a> {
     let slices = match snapshot.endpoint_slices.in_namespace(&service.metadata.namespace) {
         Ok(slices) => slices,
         Err(missing) => return Route::Unknown(missing),
@@ -411,7 +415,7 @@ status: {status}"
     }
 
     #[test]
-    fn some_services_never_work() {
+    fn missing_service_or_port_is_broken() {
         let snapshot = snapshot(SERVICES);
         let why = |name, port| broken(&route(&snapshot, "gpustack-system", name, port));
         assert_eq!(
@@ -422,7 +426,7 @@ status: {status}"
     }
 
     #[test]
-    fn the_servers_flags_decide_over_some() {
+    fn headless_and_external_name_depend_on_aggregator_routing() {
         let server = |name: &str, words: &str| {
             format!(
                 "{SERVICES}\n---\napiVersion: v1\nkind: Pod\nmetadata: {{name: {name}, namespace: \
@@ -455,7 +459,7 @@ status: {status}"
     }
 
     #[test]
-    fn without_a_selector_the_slices_tell() {
+    fn service_without_selector_uses_endpoint_slices() {
         let snapshot = snapshot(SERVICES);
         match route(&snapshot, "gpustack-system", "fake", None) {
             Route::Slices(ready) => {
@@ -468,7 +472,7 @@ status: {status}"
     }
 
     #[test]
-    fn what_was_not_read_is_unknown() {
+    fn unread_objects_give_unknown() {
         let empty = Snapshot::default();
         assert!(matches!(
             route(&empty, "gpustack-system", "kueue-webhook-service", None),
@@ -487,7 +491,7 @@ status: {status}"
     }
 
     #[test]
-    fn an_endpoint_is_the_pod_that_it_names_or_whose_address_it_has() {
+    fn endpoint_matches_pod_by_target_ref_or_ip() {
         let status = "status: {podIP: 10.0.0.1}";
         let metadata = "metadata: {name: w, namespace: n}";
         let own = format!("{{{metadata}, {status}}}");

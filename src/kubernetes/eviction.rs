@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unready_pod_goes_free_only_while_the_budget_is_met() {
+    fn unready_pod_bypasses_only_a_satisfied_budget() {
         let default = budget(None);
         assert_eq!(answer(false, &[(&default, numbers(0, 2, 2))]), Answer::Accepted);
         assert_eq!(answer(false, &[(&default, numbers(0, 1, 2))]), Answer::TooManyRequests);
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn no_budget_is_asked_for_what_does_not_serve() {
+    fn pending_finished_and_terminating_pods_ignore_budgets() {
         for (metadata, phase, ignored) in [
             ("", "Running", false),
             ("", "Pending", true),

@@ -6,7 +6,7 @@ use std::path::Path;
 use crate::cluster::objects::Pod;
 
 /// System directories that pods mount to inspect the node rather than to store data.
-const OF_THE_SYSTEM: [&str; 17] = [
+const SYSTEM_DIRECTORIES: [&str; 17] = [
     "/bin",
     "/boot",
     "/dev",
@@ -37,6 +37,6 @@ pub fn data_directory(pod: &Pod) -> Option<&str> {
         sources.filter(|it| matches!(it.kind.as_str(), "" | "Directory" | "DirectoryOrCreate"));
     directories.map(|source| source.path.as_str()).find(|path| {
         let below = |system: &&str| Path::new(path).starts_with(system);
-        !matches!(*path, "" | "/") && !OF_THE_SYSTEM.iter().any(below)
+        !matches!(*path, "" | "/") && !SYSTEM_DIRECTORIES.iter().any(below)
     })
 }

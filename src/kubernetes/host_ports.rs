@@ -30,7 +30,7 @@ pub fn bound(spec: &PodSpec) -> Vec<BoundPort> {
         let known = BoundPort {
             port: u16::try_from(port.port).unwrap_or(0),
             protocol: port.protocol.to_owned(),
-            address: normal(port.address).to_owned(),
+            address: normalize_address(port.address).to_owned(),
             from: format!("declared by container {}", port.container),
             declared: true,
         };
@@ -48,8 +48,8 @@ pub fn bound(spec: &PodSpec) -> Vec<BoundPort> {
         return bound;
     }
     let arguments = lasting(spec).flat_map(|container| {
-        flags(container).into_iter().filter_map(move |(flag, value)| {
-            let (address, port) = listens(&flag, &value)?;
+        parse_flags(container).into_iter().filter_map(move |(flag, value)| {
+            let (address, port) = listen_address(&flag, &value)?;
             Some((
                 address,
                 port,
@@ -64,7 +64,7 @@ pub fn bound(spec: &PodSpec) -> Vec<BoundPort> {
             ("startup", &container.startup_probe),
         ];
         probes.into_iter().filter_map(move |(kind, probe)| {
-            let (address, port) = probed(probe.as_ref()?, container)?;
+            let (address, port) = probe_target(probe.as_ref()?, container)?;
             Some((address, port, format!("{kind} probe of container {}", container.name)))
         })
     });
@@ -96,7 +96,7 @@ pub fn collide(a: &BoundPort, b: &BoundPort) -> bool {
 }
 
 /// Normalizes an address. Wildcards become the empty string.
-fn normal(host: &str) -> &str {
+fn normalize_address(host: &str) -> &str {
     match host.trim_start_matches('[').trim_end_matches(']') {
         "0.0.0.0" | "::" | "*" => "",
         "localhost" => "127.0.0.1",
@@ -105,11 +105,11 @@ fn normal(host: &str) -> &str {
 }
 
 /// Returns the address and port that a probe connects to, unless it targets another host.
-fn probed(probe: &Probe, container: &Container) -> Option<(String, u16)> {
+fn probe_target(probe: &Probe, container: &Container) -> Option<(String, u16)> {
     let target =
         [&probe.http_get, &probe.tcp_socket, &probe.grpc].into_iter().find_map(Option::as_ref)?;
-    let host = normal(&target.host);
-    if !(host.is_empty() || loopback(host)) {
+    let host = normalize_address(&target.host);
+    if !(host.is_empty() || is_loopback(host)) {
         return None;
     }
     let port = match target.port.as_ref()? {
@@ -122,12 +122,12 @@ fn probed(probe: &Probe, container: &Container) -> Option<(String, u16)> {
     Some((host.to_owned(), u16::try_from(port).ok().filter(|port| *port > 0)?))
 }
 
-fn loopback(host: &str) -> bool {
+fn is_loopback(host: &str) -> bool {
     host == "::1" || host.starts_with("127.")
 }
 
 /// Parses `--flag=value` and `--flag value` pairs from a container's command line.
-fn flags(container: &Container) -> Vec<(String, String)> {
+fn parse_flags(container: &Container) -> Vec<(String, String)> {
     let words: Vec<&str> =
         container.command.iter().chain(&container.args).map(String::as_str).collect();
     let mut flags = Vec::new();
@@ -146,8 +146,8 @@ fn flags(container: &Container) -> Vec<(String, String)> {
 /// Such a flag either ends in `port` and has a numeric value, or ends in `endpoint`, `address`,
 /// `addr`, `bind` or `listen` and has a local `[host]:port` value. Flags that refer to a remote
 /// peer, such as `--db-port`, are ignored.
-fn listens(flag: &str, value: &str) -> Option<(String, u16)> {
-    const OTHERS: &[&str] = &[
+fn listen_address(flag: &str, value: &str) -> Option<(String, u16)> {
+    const REMOTE_PEER_WORDS: &[&str] = &[
         "advertise",
         "apiserver",
         "backend",
@@ -179,7 +179,7 @@ fn listens(flag: &str, value: &str) -> Option<(String, u16)> {
     ];
     let flag = flag.trim_start_matches('-').to_ascii_lowercase();
     let words: Vec<&str> = flag.split(['-', '_', '.']).collect();
-    if words.iter().any(|word| OTHERS.contains(word))
+    if words.iter().any(|word| REMOTE_PEER_WORDS.contains(word))
         && !words
             .iter()
             .any(|word| matches!(*word, "bind" | "listen" | "health" | "healthz" | "metrics"))
@@ -192,9 +192,9 @@ fn listens(flag: &str, value: &str) -> Option<(String, u16)> {
         "endpoint" | "address" | "addr" | "bind" | "listen" => {
             let (host, port) = value.strip_prefix("tcp://").unwrap_or(value).rsplit_once(':')?;
             let bracketed = host.starts_with('[') && host.ends_with(']');
-            let host = normal(host);
+            let host = normalize_address(host);
             let ours =
-                host.is_empty() || loopback(host) || host.parse::<std::net::IpAddr>().is_ok();
+                host.is_empty() || is_loopback(host) || host.parse::<std::net::IpAddr>().is_ok();
             // An IPv6 address without brackets has no port.
             let readable = !host.contains(':') || bracketed;
             (ours && readable).then_some(())?;
@@ -249,7 +249,7 @@ mod tests {
             ("--", ":80", None),
         ] {
             assert_eq!(
-                listens(flag, value),
+                listen_address(flag, value),
                 expected.map(|(address, port): (&str, u16)| (address.to_owned(), port)),
                 "{flag} {value}"
             );
@@ -300,7 +300,7 @@ containers:
     }
 
     #[test]
-    fn a_probe_alone_tells_a_port() {
+    fn infers_a_port_from_a_probe() {
         let pod = spec(
             "hostNetwork: true\ncontainers: [{name: a, livenessProbe: {httpGet: {host: localhost, \
                 port: 29652}}}]",
@@ -342,7 +342,7 @@ containers:
     }
 
     #[test]
-    fn what_is_no_port_is_none() {
+    fn invalid_and_duplicate_ports_are_dropped() {
         let pod = spec(
             "hostNetwork: true
 containers:

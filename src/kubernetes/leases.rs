@@ -83,7 +83,7 @@ pub fn holder<'a>(
             nodes_named(snapshot, before_uuid, |name, wanted| name.eq_ignore_ascii_case(wanted))
         }
         HolderForm::SanitizedNode => nodes_named(snapshot, Some(identity), sanitizes_to),
-        HolderForm::Unknown => anything(snapshot, namespace, identity, before_uuid),
+        HolderForm::Unknown => match_any_form(snapshot, namespace, identity, before_uuid),
     };
     match found {
         Err(missing) => Holder::Unknown(missing),
@@ -229,7 +229,7 @@ fn before_uuid(identity: &str) -> Option<&str> {
     identity.rsplit_once('_').map(|(name, _)| name).filter(|name| !name.is_empty())
 }
 
-fn address(identity: &str) -> Option<&str> {
+fn identity_host(identity: &str) -> Option<&str> {
     let (host, _) = identity.rsplit_once(':')?;
     Some(host.trim_matches(['[', ']'])).filter(|host| !host.is_empty())
 }
@@ -244,7 +244,7 @@ impl ByHolder {
         let mut known: HashMap<String, Vec<usize>> = HashMap::new();
         for (index, lease) in leases.iter().enumerate() {
             let identity = lease.spec.holder_identity.to_ascii_lowercase();
-            let parts = [Some(identity.as_str()), before_uuid(&identity), address(&identity)];
+            let parts = [Some(identity.as_str()), before_uuid(&identity), identity_host(&identity)];
             for part in parts.into_iter().flatten() {
                 known.entry(part.to_owned()).or_default().push(index);
             }
@@ -280,7 +280,7 @@ impl ByHolder {
 }
 
 /// Matches an identity of unknown format against pod names, pod IPs and node names.
-fn anything<'a>(
+fn match_any_form<'a>(
     snapshot: &'a Snapshot,
     namespace: &str,
     identity: &str,
@@ -290,7 +290,7 @@ fn anything<'a>(
     for name in [Some(identity), before_uuid] {
         found.extend(pods_named(snapshot, namespace, name)?);
     }
-    if let Some(address) = address(identity) {
+    if let Some(address) = identity_host(identity) {
         let here =
             |pod: &&Pod| pod.status.pod_ip == address && !pod.finished() && !pod.spec.host_network;
         found.extend(snapshot.pods.in_namespace(namespace)?.iter().filter(here).map(Match::Pod));
@@ -376,7 +376,12 @@ mod tests {
 ";
     const UUID: &str = "0f6e2a1c-6b1f-4d0b-9b0a-3d5c1a2b3c4d";
 
-    fn told(snapshot: &Snapshot, namespace: &str, identity: &str, form: HolderForm) -> String {
+    fn describe_holder(
+        snapshot: &Snapshot,
+        namespace: &str,
+        identity: &str,
+        form: HolderForm,
+    ) -> String {
         let lease: Lease = serde_saphyr::from_str(&format!(
             "{{metadata: {{name: l, namespace: {namespace}}}, spec: {{holderIdentity: \
                 '{identity}'}}}}"
@@ -396,55 +401,75 @@ mod tests {
     }
 
     #[test]
-    fn the_pods_of_the_namespace_tell_who_holds_by_its_node() {
+    fn node_identity_resolves_with_only_the_lease_namespace_read() {
         let mut cluster = without(&[Kind::Pod], CLUSTER);
         let scope = crate::cluster::snapshot::Scope::Namespace("gpustack-system".to_owned());
         cluster.objects.cover(Kind::Pod, scope, Ok(()));
-        let told =
-            told(&cluster, "gpustack-system", &format!("cp-1_{UUID}"), HolderForm::NodeAndUuid);
-        assert_eq!(told, "node cp-1.example.org master-a");
+        let describe_holder = describe_holder(
+            &cluster,
+            "gpustack-system",
+            &format!("cp-1_{UUID}"),
+            HolderForm::NodeAndUuid,
+        );
+        assert_eq!(describe_holder, "node cp-1.example.org master-a");
     }
 
     #[test]
     fn known_forms() {
         let cluster = snapshot(CLUSTER);
-        let told = |identity: &str, form| told(&cluster, "gpustack-system", identity, form);
-        assert_eq!(told("", HolderForm::PodAndUuid), "released");
+        let describe_holder =
+            |identity: &str, form| describe_holder(&cluster, "gpustack-system", identity, form);
+        assert_eq!(describe_holder("", HolderForm::PodAndUuid), "released");
         assert_eq!(
-            told(&format!("kueue-controller-manager-6d5f-x7k2p_{UUID}"), HolderForm::PodAndUuid),
+            describe_holder(
+                &format!("kueue-controller-manager-6d5f-x7k2p_{UUID}"),
+                HolderForm::PodAndUuid
+            ),
             "pod kueue-controller-manager-6d5f-x7k2p"
         );
         assert_eq!(
-            told("kueue-controller-manager-6d5f-x7k2p", HolderForm::PodAndUuid),
+            describe_holder("kueue-controller-manager-6d5f-x7k2p", HolderForm::PodAndUuid),
             "no pod or node"
         );
-        assert_eq!(told("master-a", HolderForm::Pod), "pod master-a");
+        assert_eq!(describe_holder("master-a", HolderForm::Pod), "pod master-a");
         assert_eq!(
-            told(&format!("cp-1.example.org_{UUID}"), HolderForm::NodeAndUuid),
+            describe_holder(&format!("cp-1.example.org_{UUID}"), HolderForm::NodeAndUuid),
             "node cp-1.example.org master-a"
         );
-        assert_eq!(told(&format!("cp-2_{UUID}"), HolderForm::NodeAndUuid), "node cp-2 -");
         assert_eq!(
-            told("cp-1-example-org", HolderForm::SanitizedNode),
+            describe_holder(&format!("cp-2_{UUID}"), HolderForm::NodeAndUuid),
+            "node cp-2 -"
+        );
+        assert_eq!(
+            describe_holder("cp-1-example-org", HolderForm::SanitizedNode),
             "node cp-1.example.org master-a"
         );
-        assert_eq!(told("cp-1", HolderForm::SanitizedNode), "node cp-1.example.org master-a");
-        assert_eq!(told("cp-9", HolderForm::SanitizedNode), "no pod or node");
+        assert_eq!(
+            describe_holder("cp-1", HolderForm::SanitizedNode),
+            "node cp-1.example.org master-a"
+        );
+        assert_eq!(describe_holder("cp-9", HolderForm::SanitizedNode), "no pod or node");
     }
 
     #[test]
     fn unknown_forms_are_never_guessed() {
         let cluster = snapshot(CLUSTER);
-        let told = |namespace: &str, identity: &str| {
-            told(&cluster, namespace, identity, HolderForm::Unknown)
+        let describe_holder = |namespace: &str, identity: &str| {
+            describe_holder(&cluster, namespace, identity, HolderForm::Unknown)
         };
-        assert_eq!(told("gpustack-system", &format!("master-a_{UUID}")), "pod master-a");
-        assert_eq!(told("gpustack-system", "master-a"), "pod master-a");
-        assert_eq!(told("kube-system", &format!("cp-2_{UUID}")), "node cp-2 -");
-        assert_eq!(told("kube-node-lease", "cp-1.example.org"), "node cp-1.example.org master-a");
-        assert_eq!(told("gpustack-system", "10.1.2.3:50051"), "pod cache-leader-1");
-        assert_eq!(told("odd", "cp-2"), "more than one pod or node");
-        assert_eq!(told("kube-system", &format!("apiserver-abc_{UUID}")), "no pod or node");
+        assert_eq!(describe_holder("gpustack-system", &format!("master-a_{UUID}")), "pod master-a");
+        assert_eq!(describe_holder("gpustack-system", "master-a"), "pod master-a");
+        assert_eq!(describe_holder("kube-system", &format!("cp-2_{UUID}")), "node cp-2 -");
+        assert_eq!(
+            describe_holder("kube-node-lease", "cp-1.example.org"),
+            "node cp-1.example.org master-a"
+        );
+        assert_eq!(describe_holder("gpustack-system", "10.1.2.3:50051"), "pod cache-leader-1");
+        assert_eq!(describe_holder("odd", "cp-2"), "more than one pod or node");
+        assert_eq!(
+            describe_holder("kube-system", &format!("apiserver-abc_{UUID}")),
+            "no pod or node"
+        );
     }
 
     #[test]
@@ -454,7 +479,10 @@ mod tests {
             "{{apiVersion: v1, kind: Pod, metadata: {{name: {name}, namespace: n}}, spec: \
                 {{nodeName: a}}}}"
         ));
-        assert_eq!(told(&cluster, "n", &"s".repeat(63), HolderForm::Pod), format!("pod {name}"));
+        assert_eq!(
+            describe_holder(&cluster, "n", &"s".repeat(63), HolderForm::Pod),
+            format!("pod {name}")
+        );
     }
 
     #[test]
@@ -464,26 +492,35 @@ mod tests {
                 Node, metadata: {name: a-b}}",
         );
         assert_eq!(
-            told(&cluster, "n", "a-b", HolderForm::SanitizedNode),
+            describe_holder(&cluster, "n", "a-b", HolderForm::SanitizedNode),
             "more than one pod or node"
         );
     }
 
     #[test]
-    fn what_was_not_read() {
+    fn unread_pods_or_nodes_give_unknown() {
         let unread = without(&[Kind::Pod, Kind::Node], "");
-        assert_eq!(told(&unread, "n", "p_u", HolderForm::PodAndUuid), "unknown pods");
-        assert_eq!(told(&unread, "n", "p_u", HolderForm::NodeAndUuid), "unknown nodes");
-        assert_eq!(told(&unread, "n", "p_u", HolderForm::Unknown), "unknown pods");
+        assert_eq!(describe_holder(&unread, "n", "p_u", HolderForm::PodAndUuid), "unknown pods");
+        assert_eq!(describe_holder(&unread, "n", "p_u", HolderForm::NodeAndUuid), "unknown nodes");
+        assert_eq!(describe_holder(&unread, "n", "p_u", HolderForm::Unknown), "unknown pods");
         let nodes_unread = without(
             &[Kind::Node],
             "{apiVersion: v1, kind: Pod, metadata: {name: p, namespace: n}, spec: {nodeName: \
                 cp-1}}",
         );
-        assert_eq!(told(&nodes_unread, "n", "cp-1_u", HolderForm::NodeAndUuid), "node cp-1 -");
-        assert_eq!(told(&nodes_unread, "n", "cp-2_u", HolderForm::NodeAndUuid), "unknown nodes");
-        assert_eq!(told(&nodes_unread, "n", "p_u", HolderForm::Unknown), "pod p");
-        assert_eq!(told(&nodes_unread, "n", "q_u", HolderForm::Unknown), "unknown nodes");
+        assert_eq!(
+            describe_holder(&nodes_unread, "n", "cp-1_u", HolderForm::NodeAndUuid),
+            "node cp-1 -"
+        );
+        assert_eq!(
+            describe_holder(&nodes_unread, "n", "cp-2_u", HolderForm::NodeAndUuid),
+            "unknown nodes"
+        );
+        assert_eq!(describe_holder(&nodes_unread, "n", "p_u", HolderForm::Unknown), "pod p");
+        assert_eq!(
+            describe_holder(&nodes_unread, "n", "q_u", HolderForm::Unknown),
+            "unknown nodes"
+        );
     }
 
     #[test]
@@ -510,12 +547,15 @@ mod tests {
             "{apiVersion: v1, kind: Node, metadata: {name: a}, status: {addresses: [{type: \
                 Hostname, address: host-a}, {type: InternalIP, address: 10.0.0.1}]}}",
         );
-        assert_eq!(told(&cluster, "n", "host-a_u", HolderForm::NodeAndUuid), "node a -");
-        assert_eq!(told(&cluster, "n", "10.0.0.1_u", HolderForm::NodeAndUuid), "no pod or node");
+        assert_eq!(describe_holder(&cluster, "n", "host-a_u", HolderForm::NodeAndUuid), "node a -");
+        assert_eq!(
+            describe_holder(&cluster, "n", "10.0.0.1_u", HolderForm::NodeAndUuid),
+            "no pod or node"
+        );
     }
 
     #[test]
-    fn candidates_are_looked_for_where_all_pods_were_read() {
+    fn candidates_come_only_from_fully_read_scopes() {
         let lease: Lease =
             serde_saphyr::from_str("{metadata: {namespace: gpustack-system}}").unwrap();
         let candidates = |read: &[&str]| -> Vec<String> {
@@ -531,7 +571,7 @@ mod tests {
     }
 
     #[test]
-    fn where_a_holder_runs() {
+    fn holder_exposes_its_node_and_pod() {
         let pod: Pod =
             serde_saphyr::from_str("{metadata: {name: p}, spec: {nodeName: a}}").unwrap();
         let named = |holder: &Holder<'_>| {

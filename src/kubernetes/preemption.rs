@@ -8,7 +8,7 @@ use jiff::Timestamp;
 
 use super::scheduling::{self, Decision, Incoming, Occupant, Placement};
 use super::selectors;
-use super::versions::PREEMPTION_HEEDS_EMPTY;
+use super::versions::PREEMPTION_MATCHES_EMPTY_PDB;
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{PodDisruptionBudget, PodSpec};
 
@@ -108,8 +108,8 @@ pub fn victims<'a>(
         let since = (rules.since)(occupant);
         (std::cmp::Reverse(priority(occupant.spec)), since.is_none(), since)
     });
-    let empty_counts = PREEMPTION_HEEDS_EMPTY.holds(placement.snapshot());
-    let (violating, others) = violating(&potential, rules.guards, empty_counts);
+    let empty_counts = PREEMPTION_MATCHES_EMPTY_PDB.holds(placement.snapshot());
+    let (violating, others) = partition_by_pdb_violation(&potential, rules.guards, empty_counts);
     let mut victims = Vec::new();
     let mut violations = 0;
     // Upstream reprieves PDB-protected pods first, but still preempts them if it has to.
@@ -143,7 +143,7 @@ pub fn victims<'a>(
 ///
 /// Unless `empty_counts` is set, an empty selector matches no pod, unlike in the eviction API, and
 /// a pod without labels matches no PDB.
-fn violating<'a>(
+fn partition_by_pdb_violation<'a>(
     pods: &[Occupant<'a>],
     guards: &[Guard<'a>],
     empty_counts: bool,
@@ -231,7 +231,7 @@ mod tests {
     }
 
     /// Returns the preemption choices of a pod with priority 100, each as `node: victims`.
-    fn said(snapshot: &Snapshot, cpu: i64) -> Vec<String> {
+    fn preemptions(snapshot: &Snapshot, cpu: i64) -> Vec<String> {
         let pod: Pod = serde_yaml::from_str(&format!(
             "{{metadata: {{namespace: d}}, spec: {{containers: [{{name: c, resources: {{requests: \
                 {{cpu: {cpu}}}}}}}]}}}}"
@@ -265,41 +265,44 @@ mod tests {
     }
 
     #[test]
-    fn only_pods_of_a_lower_priority_go_and_no_more_than_needed() {
-        assert!(said(&cluster(&["a"], &["x@a 100 3 00"], ""), 2).is_empty());
-        assert!(said(&cluster(&["a"], &["x@a 50 1 00", "y@a 100 3 00"], ""), 3).is_empty());
+    fn preempts_a_minimal_set_of_lower_priority_pods() {
+        assert!(preemptions(&cluster(&["a"], &["x@a 100 3 00"], ""), 2).is_empty());
+        assert!(preemptions(&cluster(&["a"], &["x@a 50 1 00", "y@a 100 3 00"], ""), 3).is_empty());
         let mixed = cluster(&["a"], &["x@a 50 2 00", "y@a 10 1 00", "z@a 10 1 05"], "");
-        assert_eq!(said(&mixed, 1), ["a: z"]);
-        assert_eq!(said(&mixed, 2), ["a: y z"]);
-        assert_eq!(said(&mixed, 3), ["a: x z"]);
+        assert_eq!(preemptions(&mixed, 1), ["a: z"]);
+        assert_eq!(preemptions(&mixed, 2), ["a: y z"]);
+        assert_eq!(preemptions(&mixed, 3), ["a: x z"]);
     }
 
     #[test]
-    fn the_node_whose_victims_matter_least() {
+    fn prefers_the_node_with_the_least_important_victims() {
         let nodes = ["a", "b"];
-        assert_eq!(said(&cluster(&nodes, &["x@a 50 4 00", "y@b 10 4 00"], ""), 4), ["b: y"]);
+        assert_eq!(preemptions(&cluster(&nodes, &["x@a 50 4 00", "y@b 10 4 00"], ""), 4), ["b: y"]);
         assert_eq!(
-            said(&cluster(&nodes, &["x@a 10 2 00", "w@a 10 2 00", "y@b 10 4 00"], ""), 4),
+            preemptions(&cluster(&nodes, &["x@a 10 2 00", "w@a 10 2 00", "y@b 10 4 00"], ""), 4),
             ["b: y"]
         );
         assert_eq!(
-            said(&cluster(&nodes, &["x@a -10 2 00", "w@a -10 2 00", "y@b -10 4 00"], ""), 4),
+            preemptions(&cluster(&nodes, &["x@a -10 2 00", "w@a -10 2 00", "y@b -10 4 00"], ""), 4),
             ["b: y"]
         );
-        assert_eq!(said(&cluster(&nodes, &["x@a 10 4 00", "y@b 10 4 05"], ""), 4), ["b: y"]);
+        assert_eq!(preemptions(&cluster(&nodes, &["x@a 10 4 00", "y@b 10 4 05"], ""), 4), ["b: y"]);
         assert_eq!(
-            said(&cluster(&nodes, &["x@a 10 4 00", "y@b 10 4 00"], ""), 4),
+            preemptions(&cluster(&nodes, &["x@a 10 4 00", "y@b 10 4 00"], ""), 4),
             ["a: x", "b: y"]
         );
     }
 
     #[test]
-    fn a_budget_is_kept_to_where_that_is_possible() {
+    fn avoids_pdb_violations_when_possible() {
         let nodes = ["a", "b"];
         let pods = ["x@a 10 4 00", "y@b 50 4 00"];
-        assert_eq!(said(&cluster(&nodes, &pods, "{matchLabels: {app: x}}"), 4), ["b: y"]);
-        assert_eq!(said(&cluster(&nodes, &pods, "{}"), 4), ["a: x"]);
-        assert_eq!(said(&cluster(&nodes[..1], &pods[..1], "{matchLabels: {app: x}}"), 4), ["a: x"]);
+        assert_eq!(preemptions(&cluster(&nodes, &pods, "{matchLabels: {app: x}}"), 4), ["b: y"]);
+        assert_eq!(preemptions(&cluster(&nodes, &pods, "{}"), 4), ["a: x"]);
+        assert_eq!(
+            preemptions(&cluster(&nodes[..1], &pods[..1], "{matchLabels: {app: x}}"), 4),
+            ["a: x"]
+        );
         // A PDB that allows a disruption, or is in another namespace, protects nothing.
         let guarded = |namespace: &str, allowed: i64| {
             let mut read = cluster(&nodes, &pods, "");
@@ -310,18 +313,18 @@ mod tests {
             let budget: serde_yaml::Value = serde_yaml::from_str(&text).unwrap();
             read.objects.insert(Kind::PodDisruptionBudget, budget).unwrap();
             read.objects.settle();
-            said(&read, 4)
+            preemptions(&read, 4)
         };
         assert_eq!(guarded("d", 0), ["b: y"]);
         assert_eq!(guarded("d", 1), ["a: x"]);
         assert_eq!(guarded("e", 0), ["a: x"]);
         // On one node, a PDB-protected pod is reprieved before a higher-priority one.
         let beside = cluster(&["a"], &["x@a 10 2 00", "y@a 50 2 00"], "{matchLabels: {app: x}}");
-        assert_eq!(said(&beside, 2), ["a: y"]);
+        assert_eq!(preemptions(&beside, 2), ["a: y"]);
     }
 
     #[test]
-    fn what_no_removal_mends() {
+    fn unresolvable_rejections_are_not_candidates() {
         let preemption_candidates = |node: &str| {
             let mut read = cluster(&[], &["x@a 10 2 00"], "");
             read.objects

@@ -6,7 +6,7 @@ const NANO: i128 = 1_000_000_000;
 
 /// Largest representable amount. Upstream uses 64 bits and caps binary quantities at this value.
 /// Real quantities are far smaller.
-const LARGEST: i128 = i64::MAX as i128 * NANO;
+const MAX_NANOS: i128 = i64::MAX as i128 * NANO;
 
 /// A resource amount, in billionths of its unit (cores, bytes or items).
 ///
@@ -22,18 +22,18 @@ pub struct QuantityError(pub String);
 impl Quantity {
     /// Returns the amount in whole units, rounded up (`Value`).
     pub fn value(self) -> i128 {
-        ceil_away(self.0, NANO)
+        div_away_from_zero(self.0, NANO)
     }
 
     /// Returns the amount in thousandths, rounded up (`MilliValue`).
     pub fn milli(self) -> i128 {
-        ceil_away(self.0, NANO / 1000)
+        div_away_from_zero(self.0, NANO / 1000)
     }
 
     /// Adds two quantities, saturating.
     #[must_use]
     pub fn plus(self, other: Self) -> Self {
-        Self(self.0.saturating_add(other.0).clamp(-LARGEST, LARGEST))
+        Self(self.0.saturating_add(other.0).clamp(-MAX_NANOS, MAX_NANOS))
     }
 
     /// Subtracts a quantity, saturating.
@@ -66,7 +66,7 @@ impl std::fmt::Display for Quantity {
 }
 
 /// Divides, rounding away from zero.
-fn ceil_away(amount: i128, unit: i128) -> i128 {
+fn div_away_from_zero(amount: i128, unit: i128) -> i128 {
     amount / unit + if amount % unit == 0 { 0 } else { amount.signum() }
 }
 
@@ -137,22 +137,23 @@ fn parse(text: &str) -> Option<Quantity> {
     let digits: Vec<i128> =
         whole.bytes().chain(fraction.bytes()).map(|digit| i128::from(digit - b'0')).collect();
     let point = shift.saturating_add(i64::try_from(whole.len()).ok()?);
-    let magnitude = scale(&digits, point, multiplier * NANO);
+    let magnitude = scale_digits(&digits, point, multiplier * NANO);
     Some(Quantity(if negative { -magnitude } else { magnitude }))
 }
 
-/// Computes `0.digits` × 10^`point` × `unit`, rounded up and capped at [`LARGEST`].
-fn scale(digits: &[i128], point: i64, unit: i128) -> i128 {
+/// Computes `0.digits` × 10^`point` × `unit`, rounded up and capped at [`MAX_NANOS`].
+fn scale_digits(digits: &[i128], point: i64, unit: i128) -> i128 {
     // Beyond this many powers of ten, the result is already capped or fully rounded.
-    const FAR: usize = 64;
-    let before = usize::try_from(point).unwrap_or(0).min(digits.len().saturating_add(FAR));
+    const MAX_EXPONENT: usize = 64;
+    let before = usize::try_from(point).unwrap_or(0).min(digits.len().saturating_add(MAX_EXPONENT));
     let mut whole: i128 = 0;
     for index in 0..before {
-        whole = (whole * 10 + digits.get(index).unwrap_or(&0)).min(LARGEST);
+        whole = (whole * 10 + digits.get(index).unwrap_or(&0)).min(MAX_NANOS);
     }
     // Truncating at each digit from the right equals truncating once. Any remainder means that the
     // result is inexact and must be rounded up.
-    let gap = usize::try_from(point.min(0).unsigned_abs()).unwrap_or(FAR).min(FAR);
+    let gap =
+        usize::try_from(point.min(0).unsigned_abs()).unwrap_or(MAX_EXPONENT).min(MAX_EXPONENT);
     let mut part: i128 = 0;
     let mut inexact = false;
     for digit in digits.iter().skip(before).rev().chain(std::iter::repeat_n(&0, gap)) {
@@ -160,7 +161,7 @@ fn scale(digits: &[i128], point: i64, unit: i128) -> i128 {
         inexact |= sum % 10 != 0;
         part = sum / 10;
     }
-    whole.saturating_mul(unit).saturating_add(part + i128::from(inexact)).min(LARGEST)
+    whole.saturating_mul(unit).saturating_add(part + i128::from(inexact)).min(MAX_NANOS)
 }
 
 #[cfg(test)]
@@ -174,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn shown_as_people_write_it() {
+    fn displays_with_the_largest_exact_suffix() {
         for (text, shown) in [
             ("0", "0"),
             ("3", "3"),
@@ -194,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn every_notation() {
+    fn parses_every_notation() {
         for (text, expected) in [
             ("0", 0),
             ("1", NANO),
@@ -223,9 +224,9 @@ mod tests {
             ),
             ("1e-9999999999", 1),
             ("0e9999999999", 0),
-            ("9Ei", LARGEST),
-            ("1e9999999999", LARGEST),
-            ("99999999999999999999999999999999999999999999999999", LARGEST),
+            ("9Ei", MAX_NANOS),
+            ("1e9999999999", MAX_NANOS),
+            ("99999999999999999999999999999999999999999999999999", MAX_NANOS),
             ("3.3Ei", 3_804_640_965_202_595_020_800_000_000),
         ] {
             assert_eq!(nano(text), expected, "{text}");
@@ -248,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_text() {
+    fn rejects_invalid_text() {
         for text in [
             "", "+", "m", ".", "1.1.M", "1+1.0M", "0.1mi", "aoeu", ".5i", "1i", "-3.01e-", "1 ",
             " 1", "1Mi ", "1ki", "1K", "é", "1é", "--1", "0x1",
@@ -270,7 +271,7 @@ mod tests {
             prop_assert_eq!(nano(&format!("{number}{decimal}")), nano(&format!("{number}{}", "000".repeat(exponent + 1))));
             let binary = ["Ki", "Mi", "Gi", "Ti", "Pi", "Ei"][exponent];
             let expected = (i128::from(number) << (10 * (exponent + 1))) * NANO;
-            prop_assert_eq!(nano(&format!("{number}{binary}")), expected.min(LARGEST));
+            prop_assert_eq!(nano(&format!("{number}{binary}")), expected.min(MAX_NANOS));
         }
 
         #[test]
@@ -284,7 +285,7 @@ mod tests {
         }
 
         #[test]
-        fn value_covers_the_amount(amount in -LARGEST..=LARGEST) {
+        fn value_covers_the_amount(amount in -MAX_NANOS..=MAX_NANOS) {
             let quantity = Quantity(amount);
             prop_assert!(quantity.value().abs() * NANO >= amount.abs());
             prop_assert!((quantity.value().abs() - 1) * NANO < amount.abs() || amount == 0);

@@ -9,13 +9,13 @@ use crate::cluster::snapshot::Snapshot;
 
 /// Prefixes of known gate conditions, each with the Deployment that sets it
 /// (`kubernetes-sigs/aws-load-balancer-controller`, TargetHealthPodConditionTypePrefix).
-const SETTERS: [(&str, &str); 2] = [
+const GATE_CONTROLLERS: [(&str, &str); 2] = [
     ("target-health.elbv2.k8s.aws", "aws-load-balancer-controller"),
     ("target-health.alb.ingress.k8s.aws", "aws-load-balancer-controller"),
 ];
 
 /// Label that Helm charts use for the application name.
-const NAME: &str = "app.kubernetes.io/name";
+const NAME_LABEL: &str = "app.kubernetes.io/name";
 
 /// Why new pods do not become Ready.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,13 +32,15 @@ pub struct NeverReady {
 pub fn gate_without_setter(snapshot: &Snapshot, spec: &PodSpec) -> Option<NeverReady> {
     spec.readiness_gates.iter().find_map(|gate| {
         let condition = &gate.condition_type;
-        let (_, name) = SETTERS.iter().find(|(prefix, _)| condition.starts_with(prefix))?;
-        let is_it = |deployment: &&Deployment| {
-            deployment.metadata.name == *name || deployment.metadata.labels.text(NAME) == Some(name)
+        let (_, name) =
+            GATE_CONTROLLERS.iter().find(|(prefix, _)| condition.starts_with(prefix))?;
+        let is_gate_controller = |deployment: &&Deployment| {
+            deployment.metadata.name == *name
+                || deployment.metadata.labels.text(NAME_LABEL) == Some(name)
         };
-        let mut setters = snapshot.deployments.seen().iter().filter(is_it).peekable();
+        let mut setters = snapshot.deployments.seen().iter().filter(is_gate_controller).peekable();
         let first = &setters.peek()?.metadata;
-        setters.all(away).then(|| NeverReady {
+        setters.all(is_down).then(|| NeverReady {
             reason: format!("its readiness gate needs {}, which has no Ready pod", first.name),
             broken: first.name.clone(),
             namespace: first.namespace.to_string(),
@@ -66,7 +68,7 @@ pub fn unconfigurable<'p>(mut of_template: impl Iterator<Item = &'p Pod>) -> Opt
     })
 }
 
-fn away(deployment: &Deployment) -> bool {
+fn is_down(deployment: &Deployment) -> bool {
     let status = &deployment.status;
     deployment.spec.replicas == Some(0) || status.replicas > 0 && status.ready_replicas == 0
 }
@@ -92,7 +94,7 @@ mod tests {
             serde_saphyr::from_str(&text).unwrap()
         };
         let target = gated("target-health.elbv2.k8s.aws/k8s-shop-web");
-        for (setters, away) in [
+        for (setters, is_down) in [
             (setter("alb", 1, 1, 0), true),
             (setter("alb", 0, 0, 0), true),
             (setter("alb", 2, 2, 1), false),
@@ -102,7 +104,7 @@ mod tests {
             (String::new(), false),
         ] {
             let read = snapshot(&setters);
-            assert_eq!(gate_without_setter(&read, &target.spec).is_some(), away, "{setters}");
+            assert_eq!(gate_without_setter(&read, &target.spec).is_some(), is_down, "{setters}");
             assert_eq!(gate_without_setter(&read, &gated("example.org/own").spec), None);
         }
     }

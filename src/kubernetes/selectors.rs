@@ -19,7 +19,7 @@ pub struct SelectorError {
 ///
 /// `NotIn` and `DoesNotExist` match an absent key. `Gt` and `Lt` compare 64-bit integers. An
 /// unknown operator never matches.
-fn holds(requirement: &SelectorRequirement, value: Option<&str>) -> bool {
+fn requirement_matches(requirement: &SelectorRequirement, value: Option<&str>) -> bool {
     let listed =
         || value.is_some_and(|value| requirement.values.iter().any(|listed| listed == value));
     match requirement.operator {
@@ -28,28 +28,30 @@ fn holds(requirement: &SelectorRequirement, value: Option<&str>) -> bool {
         SelectorOperator::Exists => value.is_some(),
         SelectorOperator::DoesNotExist => value.is_none(),
         SelectorOperator::Gt => {
-            integers(requirement, value).is_some_and(|(value, bound)| value > bound)
+            integer_operands(requirement, value).is_some_and(|(value, bound)| value > bound)
         }
         SelectorOperator::Lt => {
-            integers(requirement, value).is_some_and(|(value, bound)| value < bound)
+            integer_operands(requirement, value).is_some_and(|(value, bound)| value < bound)
         }
         SelectorOperator::Unknown => false,
     }
 }
 
-fn integers(requirement: &SelectorRequirement, value: Option<&str>) -> Option<(i64, i64)> {
+fn integer_operands(requirement: &SelectorRequirement, value: Option<&str>) -> Option<(i64, i64)> {
     match requirement.values.as_slice() {
         [bound] => Some((value?.parse().ok()?, bound.parse().ok()?)),
         _ => None,
     }
 }
 
-fn all_hold(requirements: &[SelectorRequirement], labels: &StringMap) -> bool {
-    requirements.iter().all(|requirement| holds(requirement, labels.text(&requirement.key)))
+fn all_requirements_match(requirements: &[SelectorRequirement], labels: &StringMap) -> bool {
+    requirements
+        .iter()
+        .all(|requirement| requirement_matches(requirement, labels.text(&requirement.key)))
 }
 
 /// Returns whether `labels` contains every key and value in `wanted`.
-pub fn all_equal(wanted: &StringMap, labels: &StringMap) -> bool {
+pub fn contains_labels(wanted: &StringMap, labels: &StringMap) -> bool {
     wanted.iter().all(|(key, value)| labels.get(key) == Some(value))
 }
 
@@ -66,8 +68,8 @@ pub fn matches(selector: &LabelSelector, labels: &StringMap) -> bool {
         SelectorOperator::Unknown => false,
     };
     selector.match_expressions.iter().all(valid)
-        && all_equal(&selector.match_labels, labels)
-        && all_hold(&selector.match_expressions, labels)
+        && contains_labels(&selector.match_labels, labels)
+        && all_requirements_match(&selector.match_expressions, labels)
 }
 
 /// Returns whether a selector has no requirements.
@@ -109,7 +111,7 @@ fn matches_term(term: &NodeSelectorTerm, name: &str, labels: &StringMap) -> bool
             _ => false,
         }
     });
-    valid && fields && all_hold(&term.match_expressions, labels)
+    valid && fields && all_requirements_match(&term.match_expressions, labels)
 }
 
 /// Returns the total weight of the preferred terms that a node matches

@@ -17,7 +17,7 @@ use super::preemption;
 use super::scheduling::{self, Decision, Incoming, Occupant, Placement};
 
 /// Label that distinguishes the pods of a Deployment's revisions.
-const REVISION: &str = "pod-template-hash";
+const POD_TEMPLATE_HASH: &str = "pod-template-hash";
 
 /// The predicted outcome of the first step of a Deployment's rollout.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -102,11 +102,11 @@ impl<'a> Alone<'a> {
         Self { vacant: Placement::vacant(snapshot), last: None }
     }
 
-    fn of(&mut self, namespace: &str) -> &Placement<'a> {
+    fn for_namespace(&mut self, namespace: &str) -> &Placement<'a> {
         let last = self.last.take().filter(|(last, _)| last == namespace);
         let (_, placement) = self.last.insert(last.unwrap_or_else(|| {
             let mut placement = self.vacant.clone();
-            placement.bind_all_of(namespace);
+            placement.bind_namespace(namespace);
             (namespace.to_owned(), placement)
         }));
         placement
@@ -135,7 +135,7 @@ pub fn surge(
     }
     let spec = creation::admitted(snapshot, namespace, &deployment.spec.template.spec);
     let mut labels = deployment.spec.template.metadata.labels.clone();
-    labels.insert(REVISION.into(), CompactString::default());
+    labels.insert(POD_TEMPLATE_HASH.into(), CompactString::default());
     let pod = Incoming { namespace, labels: &labels, spec: &spec };
     // If a rollout is already stuck, remove its surge pods, since they are the ones being
     // predicted.
@@ -151,7 +151,7 @@ pub fn surge(
         // `ActivePodsWithRanks`). Only the ports of other workloads can then conflict.
         let placement = if unavailable > 0 { without(&placement, siblings) } else { placement };
         let made = surge.saturating_add(unavailable).min(wanted);
-        match collision(placement, &pod, &ports, siblings, made) {
+        match first_collision(placement, &pod, &ports, siblings, made) {
             Surge::Free => {}
             found => return found,
         }
@@ -159,14 +159,14 @@ pub fn surge(
     if unavailable > 0 {
         return Surge::Free;
     }
-    stall(placement, alone, &deployment.spec.template.spec, &pod, siblings, &first)
+    stall_reasons(placement, alone, &deployment.spec.template.spec, &pod, siblings, &first)
         .map_or(Surge::Free, Surge::Stalls)
 }
 
 /// Returns each node's rejection reason if it is the old pods that keep the new pod off every node.
 /// Ignores pods in other namespaces and the pod's volumes and devices, which can also block it but
 /// need more data than this check reads.
-fn stall(
+fn stall_reasons(
     placement: &Placement<'_>,
     alone: &mut Alone<'_>,
     template: &PodSpec,
@@ -188,8 +188,9 @@ fn stall(
     if !follows && same && scheduling::finds_place(placement, &pod, false) {
         return None;
     }
-    let own = without(alone.of(pod.namespace), first);
-    refused(&own, &pod).filter(|_| refused(&without(&own, siblings), &pod).is_none())
+    let own = without(alone.for_namespace(pod.namespace), first);
+    rejection_reasons(&own, &pod)
+        .filter(|_| rejection_reasons(&without(&own, siblings), &pod).is_none())
 }
 
 /// Checks whether a DaemonSet's surge pod conflicts with the host port of the old pod on the same
@@ -224,7 +225,10 @@ fn without<'a>(placement: &Placement<'a>, pods: &[&Pod]) -> Placement<'a> {
 
 /// Returns each node's reason for rejecting the pod, or `None` if it may fit somewhere or preempt
 /// another pod.
-fn refused(placement: &Placement<'_>, pod: &Incoming<'_>) -> Option<Vec<(String, String)>> {
+fn rejection_reasons(
+    placement: &Placement<'_>,
+    pod: &Incoming<'_>,
+) -> Option<Vec<(String, String)>> {
     if scheduling::finds_place(placement, pod, true) {
         return None;
     }
@@ -246,39 +250,43 @@ fn refused(placement: &Placement<'_>, pod: &Incoming<'_>) -> Option<Vec<(String,
 }
 
 /// Places the first `made` new pods one by one, and returns the first port conflict.
-fn collision<'a>(
+fn first_collision<'a>(
     mut placement: Placement<'a>,
     pod: &Incoming<'a>,
     ports: &[BoundPort],
     siblings: &[&Pod],
     made: i64,
 ) -> Surge {
-    let mut unseen = pod.spec.clone();
-    for container in unseen.containers.iter_mut().chain(unseen.init_containers.iter_mut()) {
+    let mut spec_without_ports = pod.spec.clone();
+    for container in spec_without_ports
+        .containers
+        .iter_mut()
+        .chain(spec_without_ports.init_containers.iter_mut())
+    {
         container.ports.clear();
     }
     let is_sibling =
         |name: &str| name.is_empty() || siblings.iter().any(|pod| pod.metadata.name == name);
     for turn in 0..made {
-        match next(&placement, pod, &unseen, ports, &is_sibling) {
+        match schedule_surge_pod(&placement, pod, &spec_without_ports, ports, &is_sibling) {
             // Only the first pod's conflict can be certain. Later ones depend on where the earlier
             // pods went.
-            Step::Collides(collision) => {
+            SurgeStep::Collides(collision) => {
                 return Surge::Collides(Collision {
                     certain: collision.certain && turn == 0,
                     ..collision
                 });
             }
-            Step::Unknown(why) => return Surge::Unknown(why),
-            Step::Nowhere => return Surge::Free,
-            Step::Goes(node) => placement.bind(node, surge_pod(pod)),
+            SurgeStep::Unknown(why) => return Surge::Unknown(why),
+            SurgeStep::Nowhere => return Surge::Free,
+            SurgeStep::Goes(node) => placement.bind(node, surge_pod(pod)),
         }
     }
     Surge::Free
 }
 
 /// The outcome of scheduling the next surge pod.
-enum Step {
+enum SurgeStep {
     Collides(Collision),
     Unknown(String),
     /// The pod stays Pending for a reason other than ports.
@@ -287,14 +295,14 @@ enum Step {
     Goes(NodeId),
 }
 
-/// Schedules one surge pod. `unseen` is its spec without declared ports.
-fn next(
+/// Schedules one surge pod. `spec_without_ports` is its spec without declared ports.
+fn schedule_surge_pod(
     placement: &Placement<'_>,
     pod: &Incoming<'_>,
-    unseen: &PodSpec,
+    spec_without_ports: &PodSpec,
     ports: &[BoundPort],
     is_sibling: &dyn Fn(&str) -> bool,
-) -> Step {
+) -> SurgeStep {
     let decisions = scheduling::decide(placement, pod);
     let fits = |decisions: &[Decision]| -> Vec<NodeId> {
         NodeId::all(decisions.len()).filter(|node| decisions[*node] == Decision::Fits).collect()
@@ -310,7 +318,7 @@ fn next(
     };
     let crowded = open.iter().filter(|node| !taken(&[**node]).is_empty()).count();
     if crowded > 0 {
-        return Step::Collides(Collision {
+        return SurgeStep::Collides(Collision {
             crashes: true,
             certain: crowded == open.len()
                 && decisions.iter().all(|decision| !matches!(decision, Decision::Unknown(_))),
@@ -320,16 +328,17 @@ fn next(
     if let Some(Decision::Unknown(why)) =
         decisions.iter().find(|decision| matches!(decision, Decision::Unknown(_)))
     {
-        return Step::Unknown(why.to_string());
+        return SurgeStep::Unknown(why.to_string());
     }
     if let Some(node) = open.first() {
-        return Step::Goes(*node);
+        return SurgeStep::Goes(*node);
     }
-    let but_for_ports = fits(&scheduling::decide(placement, &Incoming { spec: unseen, ..*pod }));
+    let but_for_ports =
+        fits(&scheduling::decide(placement, &Incoming { spec: spec_without_ports, ..*pod }));
     if but_for_ports.is_empty() {
-        return Step::Nowhere;
+        return SurgeStep::Nowhere;
     }
-    Step::Collides(Collision { crashes: false, certain: true, taken: taken(&but_for_ports) })
+    SurgeStep::Collides(Collision { crashes: false, certain: true, taken: taken(&but_for_ports) })
 }
 
 fn taken_on(
@@ -405,9 +414,9 @@ mod tests {
     }
 
     /// Summarizes the outcome as `free`, `? <reason>`, or the conflict and the pods involved.
-    fn said(text: &str) -> String {
+    fn outcome(text: &str) -> String {
         let snapshot = snapshot(text);
-        words(first(&snapshot))
+        describe(first(&snapshot))
     }
 
     fn first(snapshot: &Snapshot) -> Surge {
@@ -417,7 +426,7 @@ mod tests {
         surge(&placement, &mut alone, &snapshot.deployments.seen()[0], &siblings)
     }
 
-    fn words(surge: Surge) -> String {
+    fn describe(surge: Surge) -> String {
         match surge {
             Surge::Free => "free".to_owned(),
             Surge::Unknown(why) => format!("? {why}"),
@@ -448,12 +457,12 @@ mod tests {
     fn two_replicas_on_two_nodes_leave_no_port_free() {
         for spec in [UNDECLARED.to_owned(), format!("{UNDECLARED}, {SPREAD}")] {
             assert_eq!(
-                said(&cluster(&["a", "b"], 2, "", &spec, "")),
+                outcome(&cluster(&["a", "b"], 2, "", &spec, "")),
                 "surely crashes: a x-1-0, b x-1-1"
             );
         }
         assert_eq!(
-            said(&cluster(&["a", "b"], 2, "", DECLARED, "")),
+            outcome(&cluster(&["a", "b"], 2, "", DECLARED, "")),
             "surely Pending: a x-1-0, b x-1-1"
         );
         // If a new pod already crash-loops, the old pod is reported as holding the port.
@@ -463,13 +472,13 @@ mod tests {
                 ownerReferences: [{{apiVersion: apps/v1, kind: ReplicaSet, name: x-1, controller: \
                 true}}]}}\nspec: {{nodeName: a, hostNetwork: true, {UNDECLARED}}}\n"
         );
-        assert_eq!(said(&cluster(&["a"], 1, "", UNDECLARED, &new)), "surely crashes: a x-1-0");
+        assert_eq!(outcome(&cluster(&["a"], 1, "", UNDECLARED, &new)), "surely crashes: a x-1-0");
     }
 
     #[test]
-    fn a_third_node_helps_where_the_scheduler_must_take_it() {
+    fn third_node_helps_only_if_the_scheduler_must_use_it() {
         let three =
-            |spec: &str| said(&cluster(&["a", "b", "c"], 2, "type: RollingUpdate", spec, ""));
+            |spec: &str| outcome(&cluster(&["a", "b", "c"], 2, "type: RollingUpdate", spec, ""));
         assert_eq!(three(UNDECLARED), "maybe crashes: a x-1-0, b x-1-1");
         assert_eq!(three(&format!("{UNDECLARED}, {SPREAD}")), "free");
         assert_eq!(three(DECLARED), "free");
@@ -481,35 +490,35 @@ mod tests {
     }
 
     #[test]
-    fn old_pods_make_way_where_some_may_be_missing() {
+    fn max_unavailable_frees_the_ports_of_old_pods() {
         let rolling = |surge: &str, unavailable: &str| {
             format!("rollingUpdate: {{maxSurge: {surge}, maxUnavailable: {unavailable}}}")
         };
         for strategy in ["type: Recreate".to_owned(), rolling("0", "1"), rolling("0%", "10%")] {
             assert_eq!(
-                said(&cluster(&["a", "b"], 2, &strategy, UNDECLARED, "")),
+                outcome(&cluster(&["a", "b"], 2, &strategy, UNDECLARED, "")),
                 "free",
                 "{strategy}"
             );
         }
         // The first new pod can go anywhere, but the second may land on the same node.
         assert_eq!(
-            said(&cluster(&["a", "b"], 2, &rolling("1", "1"), UNDECLARED, "")),
+            outcome(&cluster(&["a", "b"], 2, &rolling("1", "1"), UNDECLARED, "")),
             "maybe crashes: a "
         );
-        assert_eq!(said(&cluster(&["a", "b"], 2, &rolling("1", "1"), DECLARED, "")), "free");
-        assert_eq!(said(&cluster(&["a"], 1, &rolling("1", "1"), UNDECLARED, "")), "free");
-        assert_eq!(said(&cluster(&["a"], 1, "", UNDECLARED, "")), "surely crashes: a x-1-0");
+        assert_eq!(outcome(&cluster(&["a", "b"], 2, &rolling("1", "1"), DECLARED, "")), "free");
+        assert_eq!(outcome(&cluster(&["a"], 1, &rolling("1", "1"), UNDECLARED, "")), "free");
+        assert_eq!(outcome(&cluster(&["a"], 1, "", UNDECLARED, "")), "surely crashes: a x-1-0");
         // The first pod starts without conflict, so the second pod's conflict is not certain.
         assert_eq!(
-            said(&cluster(&["a"], 2, &rolling("1", "1"), UNDECLARED, "")),
+            outcome(&cluster(&["a"], 2, &rolling("1", "1"), UNDECLARED, "")),
             "maybe crashes: a "
         );
-        assert_eq!(said(&cluster(&["a", "b"], 0, "", UNDECLARED, "")), "free");
+        assert_eq!(outcome(&cluster(&["a", "b"], 0, "", UNDECLARED, "")), "free");
     }
 
     #[test]
-    fn whatever_else_has_the_port_is_in_the_way() {
+    fn ports_of_other_workloads_conflict() {
         for more in [
             "metadata: {name: other, namespace: e, ownerReferences: [{apiVersion: apps/v1, kind: \
                 DaemonSet, name: o, controller: true}]}",
@@ -522,7 +531,7 @@ mod tests {
                     containers: [{{name: c, args: [--port, '29652']}}]}}\n"
             );
             let three = |spec: &str, strategy: &str| {
-                said(&cluster(&["a", "b", "c"], 2, strategy, spec, &pod))
+                outcome(&cluster(&["a", "b", "c"], 2, strategy, spec, &pod))
             };
             assert_eq!(
                 three(&format!("{UNDECLARED}, {SPREAD}"), ""),
@@ -543,31 +552,37 @@ mod tests {
     }
 
     #[test]
-    fn what_needs_no_port_or_has_nowhere_to_go_does_not_collide() {
-        assert_eq!(said(&cluster(&["a"], 1, "", "containers: [{name: c}]", "")), "free");
+    fn portless_or_unschedulable_pods_do_not_collide() {
+        assert_eq!(outcome(&cluster(&["a"], 1, "", "containers: [{name: c}]", "")), "free");
         let large = "containers: [{name: c, args: [--port=1], resources: {requests: {cpu: 5}}}]";
-        assert_eq!(said(&cluster(&["a"], 1, "", large, "")), "free");
+        assert_eq!(outcome(&cluster(&["a"], 1, "", large, "")), "free");
     }
 
     #[test]
-    fn what_was_not_read_is_not_known() {
+    fn unread_pods_or_nodes_give_unknown() {
         let text = cluster(&["a", "b"], 2, "", UNDECLARED, "");
         let unread = without(&[crate::cluster::kinds::Kind::Pod], &text);
-        assert!(words(first(&unread)).starts_with("? who has which port"));
+        assert!(describe(first(&unread)).starts_with("? who has which port"));
         let unread = without(&[crate::cluster::kinds::Kind::Node], &text);
-        assert!(words(first(&unread)).starts_with("? who has which port"));
+        assert!(describe(first(&unread)).starts_with("? who has which port"));
         let none = cluster(&["a"], 0, "rollingUpdate: {maxSurge: 1}", UNDECLARED, "");
-        assert_eq!(words(first(&without(&[crate::cluster::kinds::Kind::Pod], &none))), "free");
+        assert_eq!(describe(first(&without(&[crate::cluster::kinds::Kind::Pod], &none))), "free");
         let other = cluster(&["a", "b"], 2, "", &format!("schedulerName: x, {UNDECLARED}"), "");
-        assert_eq!(said(&other), "? what scheduler x decides");
+        assert_eq!(outcome(&other), "? what scheduler x decides");
     }
 
     #[test]
-    fn a_rollout_that_waits_for_those_who_wait_for_it() {
+    fn rollout_stalls_when_old_pods_block_the_new_one() {
         let apart = "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: \
             [{topologyKey: host, labelSelector: {matchLabels: {app: x}}}]}}";
         let said_of = |nodes: &[&str], strategy: &str, spec: &str, more: &str| {
-            said(&cluster(nodes, 2, strategy, &format!("containers: [{{name: c}}], {spec}"), more))
+            outcome(&cluster(
+                nodes,
+                2,
+                strategy,
+                &format!("containers: [{{name: c}}], {spec}"),
+                more,
+            ))
         };
         let why = "node(s) didn't match pod anti-affinity rules";
         assert_eq!(said_of(&["a", "b"], "", apart, ""), format!("stalls: a {why}, b {why}"));
@@ -597,18 +612,18 @@ mod tests {
         let large = |cpu: &str| {
             format!("containers: [{{name: c, resources: {{requests: {{cpu: {cpu}}}}}}}]")
         };
-        assert_eq!(said(&cluster(&["a"], 1, "", &large("3"), "")), "stalls: a Insufficient cpu");
-        assert_eq!(said(&cluster(&["a"], 1, "", &large("2"), "")), "free");
-        assert_eq!(said(&cluster(&["a"], 1, "", &large("5"), "")), "free");
+        assert_eq!(outcome(&cluster(&["a"], 1, "", &large("3"), "")), "stalls: a Insufficient cpu");
+        assert_eq!(outcome(&cluster(&["a"], 1, "", &large("2"), "")), "free");
+        assert_eq!(outcome(&cluster(&["a"], 1, "", &large("5"), "")), "free");
         let lesser = "---\napiVersion: v1\nkind: Pod\nmetadata: {name: o, namespace: e}\nspec: \
             {nodeName: a, priority: -1, containers: [{name: c, resources: {requests: {cpu: \
             2}}}]}\n";
-        assert_eq!(said(&cluster(&["a"], 1, "", &large("2"), lesser)), "free");
+        assert_eq!(outcome(&cluster(&["a"], 1, "", &large("2"), lesser)), "free");
         // Other pods count only within the namespace, whose pods are always read.
         let equal = lesser.replace("-1", "0");
-        assert_eq!(said(&cluster(&["a"], 1, "", &large("2"), &equal)), "free");
+        assert_eq!(outcome(&cluster(&["a"], 1, "", &large("2"), &equal)), "free");
         assert_eq!(
-            said(&cluster(
+            outcome(&cluster(
                 &["a"],
                 1,
                 "",
@@ -620,7 +635,7 @@ mod tests {
     }
 
     #[test]
-    fn a_daemon_sets_new_pod_comes_beside_the_old_one_only_where_it_surges() {
+    fn daemon_set_conflicts_with_itself_only_with_max_surge() {
         let beside = |surge: &str| {
             let strategy = format!("{{type: RollingUpdate, rollingUpdate: {{maxSurge: {surge}}}}}");
             let set = format!(
@@ -636,7 +651,7 @@ mod tests {
     }
 
     #[test]
-    fn shares_round_as_the_controller_does() {
+    fn percentages_round_like_the_deployment_controller() {
         let posts = |replicas: usize, strategy: &str| {
             fenceposts(&snapshot(&cluster(&[], replicas, strategy, "", "")).deployments.seen()[0])
         };

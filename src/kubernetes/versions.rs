@@ -27,11 +27,11 @@ pub const MUTATING_POLICIES: Since = Since(36);
 pub const DECLARED_FEATURES: Since = Since(36);
 
 /// Tolerations support numeric comparison (gate TaintTolerationComparisonOperators).
-pub const TOLERATIONS_COMPARE: Since = Since(37);
+pub const NUMERIC_TOLERATIONS: Since = Since(37);
 
 /// A CSI driver can opt in to keeping pods that use it off nodes where it is not installed (gate
 /// VolumeLimitScaling).
-pub const DRIVERS_MUST_BE_THERE: Since = Since(37);
+pub const CSI_DRIVER_REQUIRED_ON_NODE: Since = Since(37);
 
 /// A `Parallel` StatefulSet updates unready pods first (gate MaxUnavailableStatefulSet).
 pub const UNREADY_UPDATED_FIRST: Since = Since(37);
@@ -45,7 +45,7 @@ pub const EMPTY_SPREAD_COUNTS: Since = Since(38);
 pub const ALL_BUDGETS_KEPT_UP: Since = Since(38);
 
 /// Preemption respects PDBs with an empty selector (`framework/preemption/util.go`).
-pub const PREEMPTION_HEEDS_EMPTY: Since = Since(38);
+pub const PREEMPTION_MATCHES_EMPTY_PDB: Since = Since(38);
 
 impl Since {
     /// Returns whether the behavior is enabled in the cluster.
@@ -92,7 +92,7 @@ mod tests {
     use crate::kubernetes::scheduling::testing::cluster;
 
     #[test]
-    fn the_server_tells_before_the_kubelets() {
+    fn server_version_takes_precedence_over_kubelets() {
         let of = |server: &str, kubelets: &[&str]| {
             let node = |(index, version): (usize, &&str)| {
                 format!("node n{index} {{status: {{nodeInfo: {{kubeletVersion: {version}}}}}}}\n")
@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn a_newer_server_than_any_tried_is_told() {
+    fn reports_a_server_newer_than_tested() {
         let mut read = cluster("");
         for (minor, newer) in [(NEWEST, false), (NEWEST + 1, true)] {
             let git_version = format!("v1.{minor}.0");

@@ -14,8 +14,8 @@ use libtest_mimic::{Failed, Trial};
 use serde_json::Value;
 
 use crate::api::{Api, text};
-use crate::drainers::{self, Happened};
 use crate::cluster::Cluster;
+use crate::drainers::{self, Happened};
 use crate::scene::{self, Scene};
 use crate::{load, quiet};
 

@@ -10,11 +10,11 @@ const TAINTS: [&str; 2] = ["node.kubernetes.io/not-ready", "node.kubernetes.io/u
 /// Adds each default toleration unless the template already covers that taint.
 pub fn add(spec: &mut PodSpec) {
     for taint in TAINTS {
-        let said = |toleration: &Toleration| {
+        let covers_taint = |toleration: &Toleration| {
             (toleration.key == taint || toleration.key.is_empty())
                 && matches!(toleration.effect.as_str(), "NoExecute" | "")
         };
-        if !spec.tolerations.iter().any(said) {
+        if !spec.tolerations.iter().any(covers_taint) {
             spec.tolerations.push(Toleration {
                 key: taint.to_owned(),
                 operator: "Exists".to_owned(),
@@ -46,7 +46,7 @@ mod tests {
     }
 
     #[test]
-    fn what_the_template_says_is_not_said_again() {
+    fn existing_tolerations_are_not_duplicated() {
         assert_eq!(added("[]"), TAINTS);
         assert_eq!(added("[{operator: Exists, effect: NoSchedule}]"), TAINTS);
         assert_eq!(added("[{key: node.kubernetes.io/not-ready, operator: Exists}]"), TAINTS[1..]);

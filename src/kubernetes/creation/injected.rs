@@ -55,7 +55,7 @@ pub fn add_resources(spec: &mut PodSpec, template: &PodSpec, pod: &PodSpec, orig
     let stated: Vec<&Container> = stated.collect();
     for made in made {
         let Some(own) = stated.iter().find(|own| own.name == made.name) else { continue };
-        let says = |name: &str| {
+        let template_sets = |name: &str| {
             own.resources.requests.contains_key(name) || own.resources.limits.contains_key(name)
         };
         let (requests, limits) = (&made.resources.requests, &made.resources.limits);
@@ -71,16 +71,16 @@ pub fn add_resources(spec: &mut PodSpec, template: &PodSpec, pod: &PodSpec, orig
             continue;
         }
         let resources = &mut *container.resources;
-        change(&mut resources.requests, requests, &says, origin);
-        change(&mut resources.limits, limits, &says, origin);
+        copy_amounts(&mut resources.requests, requests, &template_sets, origin);
+        copy_amounts(&mut resources.limits, limits, &template_sets, origin);
     }
 }
 
 /// Copies the old pod's amounts over those that are missing or that the template sets.
-fn change(
+fn copy_amounts(
     into: &mut Shared<ResourceList>,
     from: &ResourceList,
-    says: &dyn Fn(&str) -> bool,
+    template_sets: &dyn Fn(&str) -> bool,
     origin: Origin,
 ) {
     let amount = |text: &QuantityText| Quantity::try_from(text).ok();
@@ -89,7 +89,8 @@ fn change(
             None => true,
             Some(present) if amount(present) == amount(given) => false,
             Some(present) => {
-                says(name) && (origin == Origin::Admission || amount(given) > amount(present))
+                template_sets(name)
+                    && (origin == Origin::Admission || amount(given) > amount(present))
             }
         };
         if changed {
@@ -104,7 +105,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_only_the_pod_has_is_added_but_for_tolerations() {
+    fn copies_injected_fields_except_tolerations() {
         let mut template =
             spec("containers: [{name: main, image: new}], nodeSelector: {own: here}");
         let pod = spec(
@@ -120,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn a_template_that_says_where_its_pods_run_is_left_so() {
+    fn keeps_the_scheduling_constraints_of_the_template() {
         let text = "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone}]}}, \
                     topologySpreadConstraints: [{maxSkew: 2}]";
         let mut template = spec(text);
@@ -132,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn requests_are_those_that_admission_gave_the_pod_before() {
+    fn copies_requests_that_admission_gave_the_old_pod() {
         let requests = |text: &str| format!("resources: {{requests: {{{text}}}}}");
         let of = |text: &str| spec(&format!("containers: [{{name: main, {}}}]", requests(text)));
         for (template, admitted, pod, origin, expected) in [

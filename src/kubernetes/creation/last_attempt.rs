@@ -9,7 +9,7 @@ use crate::cluster::objects::ReplicaSet;
 use crate::cluster::snapshot::Snapshot;
 
 /// Fragments of the error messages of the admission plugins that are simulated here.
-const SIMULATED: [&str; 6] = [
+const SIMULATED_ERRORS: [&str; 6] = [
     "forbidden: failed quota",
     "usage per ",
     "must be less than or equal to",
@@ -29,7 +29,7 @@ pub fn obstacle(snapshot: &Snapshot, set: &ReplicaSet) -> Option<Obstacle> {
     // The condition carries only the API server's message, without a status code.
     let (message, meta) = (failed.message.as_str(), &set.metadata);
     // The controller backs off for minutes, so the cause may already be fixed.
-    if !snapshot.admission_assumed && SIMULATED.iter().any(|words| message.contains(words)) {
+    if !snapshot.admission_assumed && SIMULATED_ERRORS.iter().any(|words| message.contains(words)) {
         return None;
     }
     if message.contains("exceeded quota") {
@@ -42,8 +42,8 @@ pub fn obstacle(snapshot: &Snapshot, set: &ReplicaSet) -> Option<Obstacle> {
     }
     let no_webhooks = snapshot.mutating_webhooks.seen().is_empty()
         && snapshot.validating_webhooks.seen().is_empty();
-    let passing = message.contains("failed calling webhook") && !no_webhooks;
-    (!passing).then(|| {
+    let transient = message.contains("failed calling webhook") && !no_webhooks;
+    (!transient).then(|| {
         Obstacle::Refused(format!("the last pod of {} was rejected: {message}", meta.name))
     })
 }

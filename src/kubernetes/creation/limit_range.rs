@@ -10,7 +10,7 @@ use crate::kubernetes::quantity::{Quantity, QuantityError};
 /// Returns an item's default limits and requests. Omitted defaults are derived from its bounds, as
 /// the API server does when storing it (`pkg/apis/core/v1/defaults.go`,
 /// SetDefaults_LimitRangeItem).
-fn given(item: &LimitRangeItem) -> (ResourceList, ResourceList) {
+fn defaults(item: &LimitRangeItem) -> (ResourceList, ResourceList) {
     if item.kind != "Container" {
         return (ResourceList::new(), ResourceList::new());
     }
@@ -33,7 +33,7 @@ fn items<'a>(snapshot: &'a Snapshot, namespace: &str) -> impl Iterator<Item = &'
 
 /// Fills in the requests and limits that containers omit.
 pub(super) fn add_defaults(snapshot: &Snapshot, namespace: &str, spec: &mut PodSpec) {
-    for (limits, requests) in items(snapshot, namespace).map(given) {
+    for (limits, requests) in items(snapshot, namespace).map(defaults) {
         for container in spec.containers.iter_mut().chain(spec.init_containers.iter_mut()) {
             let own = &mut *container.resources;
             for (into, from) in [(&mut own.limits, &limits), (&mut own.requests, &requests)] {
@@ -59,9 +59,9 @@ pub(super) fn obstacles(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) ->
         dry_run_tells: false,
     };
     let mut found: Vec<Obstacle> =
-        contradiction(snapshot, namespace).map(unknown).into_iter().collect();
+        conflicting_defaults(snapshot, namespace).map(unknown).into_iter().collect();
     for item in items(snapshot, namespace) {
-        match refusals(item, spec) {
+        match violations(item, spec) {
             Ok(refused) => found.extend(refused.into_iter().map(Obstacle::Refused)),
             Err(error) => found.push(unknown(error.to_string())),
         }
@@ -70,11 +70,11 @@ pub(super) fn obstacles(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) ->
 }
 
 /// Detects LimitRanges with conflicting defaults. Which one applies is arbitrary.
-fn contradiction(snapshot: &Snapshot, namespace: &str) -> Option<String> {
+fn conflicting_defaults(snapshot: &Snapshot, namespace: &str) -> Option<String> {
     let mut all: [ResourceList; 2] = Default::default();
-    for (limits, requests) in items(snapshot, namespace).map(given) {
-        for (known, given) in all.iter_mut().zip([limits, requests]) {
-            for (name, amount) in given {
+    for (limits, requests) in items(snapshot, namespace).map(defaults) {
+        for (known, defaults) in all.iter_mut().zip([limits, requests]) {
+            for (name, amount) in defaults {
                 let first = known.entry(name.clone()).or_insert_with(|| amount.clone());
                 if quantity(first) != quantity(&amount) {
                     return Some(format!("two of them give containers a different {name}"));
@@ -90,19 +90,19 @@ fn quantity(text: &QuantityText) -> Option<Quantity> {
 }
 
 /// Returns a message for each bound of the item that the pod violates.
-fn refusals(item: &LimitRangeItem, spec: &PodSpec) -> Result<Vec<String>, QuantityError> {
+fn violations(item: &LimitRangeItem, spec: &PodSpec) -> Result<Vec<String>, QuantityError> {
     let mut refused = Vec::new();
     match item.kind.as_str() {
         "Container" => {
             for Container { resources, .. } in spec.containers.iter().chain(&spec.init_containers) {
                 let (requests, limits) = (read(&resources.requests)?, read(&resources.limits)?);
-                bounds(item, &requests, &limits, &mut refused)?;
+                check_bounds(item, &requests, &limits, &mut refused)?;
                 if refused.is_empty() {
                     refused.extend(above_limits(&requests, &limits));
                 }
             }
         }
-        "Pod" => bounds(item, &requests(spec, false)?, &limits(spec, false)?, &mut refused)?,
+        "Pod" => check_bounds(item, &requests(spec, false)?, &limits(spec, false)?, &mut refused)?,
         _ => {}
     }
     refused.dedup();
@@ -120,7 +120,7 @@ fn above_limits<'a>(requests: &'a Amounts, limits: &'a Amounts) -> impl Iterator
     })
 }
 
-fn bounds(
+fn check_bounds(
     item: &LimitRangeItem,
     requests: &Amounts,
     limits: &Amounts,
@@ -179,7 +179,7 @@ fn bounds(
 
 #[cfg(test)]
 mod tests {
-    use super::super::tests::{against, spec};
+    use super::super::tests::{obstacle_messages, spec};
     use crate::cluster::kinds::Kind;
     use crate::kubernetes::creation::admitted;
     use crate::kubernetes::testing::{snapshot, without};
@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn defaults_are_given_and_follow_from_bounds() {
+    fn defaults_are_applied_and_derived_from_bounds() {
         for (item, requests, limits) in [
             ("default: {cpu: 2}, defaultRequest: {cpu: 1}", "1", "2"),
             ("default: {cpu: 2}", "2", "2"),
@@ -218,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_stated_stays_and_a_request_follows_its_own_limit() {
+    fn explicit_limit_takes_precedence_over_default_request() {
         let read =
             snapshot(&range("a", "{type: Container, default: {cpu: 2}, defaultRequest: {cpu: 1}}"));
         let made = admitted(&read, "app", &spec(&container("limits: {cpu: 500m}")));
@@ -226,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn bounds_refuse_in_the_words_of_the_api_server() {
+    fn violations_use_api_server_messages() {
         for (item, resources, words) in [
             (
                 "type: Container, min: {cpu: 100m}",
@@ -265,33 +265,37 @@ mod tests {
             ),
         ] {
             let read = snapshot(&range("a", &format!("{{{item}}}")));
-            assert_eq!(against(&read, &container(resources)), [words]);
+            assert_eq!(obstacle_messages(&read, &container(resources)), [words]);
         }
         let fine = snapshot(&range(
             "a",
             "{type: Container, min: {cpu: 100m}, max: {cpu: 1}, maxLimitRequestRatio: {cpu: 2}}",
         ));
-        assert!(against(&fine, &container("requests: {cpu: 500m}, limits: {cpu: 1}")).is_empty());
         assert!(
-            against(&fine, &container("requests: {cpu: 100m}, limits: {cpu: 100m}")).is_empty()
+            obstacle_messages(&fine, &container("requests: {cpu: 500m}, limits: {cpu: 1}"))
+                .is_empty()
+        );
+        assert!(
+            obstacle_messages(&fine, &container("requests: {cpu: 100m}, limits: {cpu: 100m}"))
+                .is_empty()
         );
         let claims = snapshot(&range("a", "{type: PersistentVolumeClaim, max: {storage: 1Gi}}"));
-        assert!(against(&claims, &container("")).is_empty());
+        assert!(obstacle_messages(&claims, &container("")).is_empty());
     }
 
     #[test]
-    fn what_cannot_be_told() {
-        assert_eq!(against(&without(&[Kind::LimitRange], ""), ""), ["limitranges"]);
+    fn unread_conflicting_or_invalid_ranges_are_undecided() {
+        assert_eq!(obstacle_messages(&without(&[Kind::LimitRange], ""), ""), ["limitranges"]);
         let two = |amount: &str| {
             let one = range("a", "{type: Container, default: {cpu: 1}}");
             let other = range("b", &format!("{{type: Container, default: {{cpu: {amount}}}}}"));
-            against(&snapshot(&format!("{one}\n---\n{other}")), &container(""))
+            obstacle_messages(&snapshot(&format!("{one}\n---\n{other}")), &container(""))
         };
         assert!(two("1000m").is_empty());
         assert_eq!(two("2"), ["not known: two of them give containers a different cpu"]);
         let odd = snapshot(&range("a", "{type: Pod, max: {cpu: lots}}"));
         assert_eq!(
-            against(&odd, &container("limits: {cpu: 1}")),
+            obstacle_messages(&odd, &container("limits: {cpu: 1}")),
             ["not known: `lots` is not a resource quantity"]
         );
     }

@@ -75,10 +75,10 @@ pub fn obstacles(
     labels: &StringMap,
     spec: &PodSpec,
 ) -> Vec<Obstacle> {
-    let mut found: Vec<Obstacle> = terminating(snapshot, namespace).into_iter().collect();
+    let mut found: Vec<Obstacle> = namespace_terminating(snapshot, namespace).into_iter().collect();
     found.extend(service_account::obstacle(snapshot, namespace, spec));
     found.extend(priority::obstacle(snapshot, spec));
-    found.extend(priority::rationed(snapshot, namespace, spec));
+    found.extend(priority::unread_default_class_quota(snapshot, namespace, spec));
     found.extend(runtime_class::obstacles(snapshot, spec));
     found.extend(limit_range::obstacles(snapshot, namespace, spec));
     found.extend(pod_security::obstacle(snapshot, namespace, spec));
@@ -88,7 +88,7 @@ pub fn obstacles(
 
 /// Rejects pods in a namespace that is being deleted
 /// (`k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go`).
-fn terminating(snapshot: &Snapshot, namespace: &str) -> Option<Obstacle> {
+fn namespace_terminating(snapshot: &Snapshot, namespace: &str) -> Option<Obstacle> {
     snapshot
         .namespaces
         .find("", namespace)
@@ -116,7 +116,7 @@ mod tests {
 
     /// Returns the obstacles to a pod in namespace `app`. An unread kind appears as its plural
     /// name.
-    pub(super) fn against(snapshot: &Snapshot, template: &str) -> Vec<String> {
+    pub(super) fn obstacle_messages(snapshot: &Snapshot, template: &str) -> Vec<String> {
         let spec = admitted(snapshot, "app", &spec(template));
         obstacles(snapshot, "app", &StringMap::from([("app".to_owned(), "web".to_owned())]), &spec)
             .into_iter()
@@ -129,11 +129,11 @@ mod tests {
     }
 
     #[test]
-    fn a_terminating_namespace_takes_nothing() {
+    fn terminating_namespace_rejects_pods() {
         let active =
             "{apiVersion: v1, kind: Namespace, metadata: {name: app}, status: {phase: Active}}";
-        assert!(against(&snapshot(active), "").is_empty());
-        let ending = against(&snapshot(&active.replace("Active", "Terminating")), "");
+        assert!(obstacle_messages(&snapshot(active), "").is_empty());
+        let ending = obstacle_messages(&snapshot(&active.replace("Active", "Terminating")), "");
         assert_eq!(
             ending,
             ["unable to create new content in namespace app because it is being terminated"]
@@ -146,25 +146,31 @@ mod tests {
     #[test]
     fn a_service_account_must_exist() {
         let gone = "error looking up service account app/web: serviceaccount \"web\" not found";
-        assert_eq!(against(&snapshot(ACCOUNTS), "serviceAccountName: web"), [gone]);
+        assert_eq!(obstacle_messages(&snapshot(ACCOUNTS), "serviceAccountName: web"), [gone]);
         let there = ACCOUNTS.replace("default", "web");
-        assert!(against(&snapshot(&there), "serviceAccountName: web").is_empty());
+        assert!(obstacle_messages(&snapshot(&there), "serviceAccountName: web").is_empty());
         // The `default` ServiceAccount is recreated immediately.
-        assert!(against(&snapshot(&there), "").is_empty());
-        assert!(against(&snapshot(&there), "serviceAccountName: default").is_empty());
+        assert!(obstacle_messages(&snapshot(&there), "").is_empty());
+        assert!(obstacle_messages(&snapshot(&there), "serviceAccountName: default").is_empty());
     }
 
     #[test]
-    fn no_service_account_at_all_tells_nothing_but_live() {
-        assert_eq!(against(&snapshot(""), "serviceAccountName: web"), ["serviceaccounts"]);
+    fn files_without_service_accounts_are_inconclusive() {
+        assert_eq!(
+            obstacle_messages(&snapshot(""), "serviceAccountName: web"),
+            ["serviceaccounts"]
+        );
         let elsewhere = ACCOUNTS.replace("app", "other");
-        assert_eq!(against(&snapshot(&elsewhere), "serviceAccountName: web"), ["serviceaccounts"]);
+        assert_eq!(
+            obstacle_messages(&snapshot(&elsewhere), "serviceAccountName: web"),
+            ["serviceaccounts"]
+        );
         let mut live = snapshot("");
         live.source = crate::cluster::snapshot::Source::Live;
-        assert_eq!(against(&live, "serviceAccountName: web").len(), 1);
+        assert_eq!(obstacle_messages(&live, "serviceAccountName: web").len(), 1);
         let unread = without(&[Kind::ServiceAccount], "");
-        assert_eq!(against(&unread, "serviceAccountName: web"), ["serviceaccounts"]);
-        assert!(against(&unread, "").is_empty());
+        assert_eq!(obstacle_messages(&unread, "serviceAccountName: web"), ["serviceaccounts"]);
+        assert!(obstacle_messages(&unread, "").is_empty());
     }
 
     const PRIORITY: &str = "{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: \
@@ -173,13 +179,13 @@ mod tests {
     #[test]
     fn a_priority_class_must_exist() {
         let read = snapshot(PRIORITY);
-        let of = |name: &str| against(&read, &format!("priorityClassName: {name}"));
+        let of = |name: &str| obstacle_messages(&read, &format!("priorityClassName: {name}"));
         assert_eq!(of("low"), ["no PriorityClass with name low was found"]);
         assert!(
             of("high").is_empty() && of("system-node-critical").is_empty() && of("''").is_empty()
         );
         let unread = without(&[Kind::PriorityClass], "");
-        assert_eq!(against(&unread, "priorityClassName: low"), ["priorityclasses"]);
+        assert_eq!(obstacle_messages(&unread, "priorityClassName: low"), ["priorityclasses"]);
         let made = admitted(&read, "app", &spec("priorityClassName: high"));
         assert_eq!((made.priority, made.preemption_policy.as_deref()), (Some(7), Some("Never")));
     }
@@ -213,9 +219,12 @@ mod tests {
         let quota = "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: app}, \
             spec: {hard: {pods: 1}, scopes: [PriorityClass]}}";
         let unread = |objects: &str| without(&[Kind::PriorityClass], objects);
-        assert_eq!(against(&unread(quota), ""), ["priorityclasses"]);
-        assert!(against(&unread(&quota.replace("PriorityClass", "BestEffort")), "").is_empty());
-        assert!(against(&snapshot(quota), "").is_empty());
+        assert_eq!(obstacle_messages(&unread(quota), ""), ["priorityclasses"]);
+        assert!(
+            obstacle_messages(&unread(&quota.replace("PriorityClass", "BestEffort")), "")
+                .is_empty()
+        );
+        assert!(obstacle_messages(&snapshot(quota), "").is_empty());
     }
 
     const RUNTIME: &str = "{apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: \
@@ -235,18 +244,21 @@ mod tests {
         let keys: Vec<&str> =
             made.tolerations.iter().map(|toleration| toleration.key.as_str()).collect();
         assert_eq!(keys[..2], ["a", "kata"]);
-        assert!(against(&read, "runtimeClassName: kata").is_empty());
+        assert!(obstacle_messages(&read, "runtimeClassName: kata").is_empty());
         assert_eq!(
-            against(&read, "runtimeClassName: kata, nodeSelector: {kata: 'no'}"),
+            obstacle_messages(&read, "runtimeClassName: kata, nodeSelector: {kata: 'no'}"),
             ["conflict: runtimeClass.scheduling.nodeSelector[kata] = yes; \
                     pod.spec.nodeSelector[kata] = no"]
         );
         assert_eq!(
-            against(&read, "runtimeClassName: gvisor"),
+            obstacle_messages(&read, "runtimeClassName: gvisor"),
             ["pod rejected: RuntimeClass \"gvisor\" not found"]
         );
         assert_eq!(
-            against(&without(&[Kind::RuntimeClass], PRIORITY), "runtimeClassName: gvisor"),
+            obstacle_messages(
+                &without(&[Kind::RuntimeClass], PRIORITY),
+                "runtimeClassName: gvisor"
+            ),
             ["runtimeclasses"]
         );
     }
@@ -261,7 +273,7 @@ mod tests {
             ValidatingAdmissionPolicyBinding, metadata: {name: strict}, spec: {policyName: \
             strict, validationActions: [Deny]}}";
         let count = |policy: &str, binding: &str| {
-            against(&snapshot(&format!("{policy}\n---\n{binding}")), "").len()
+            obstacle_messages(&snapshot(&format!("{policy}\n---\n{binding}")), "").len()
         };
         assert_eq!(count(policy, binding), 1);
         assert_eq!(count(policy, &binding.replace("Deny", "Warn")), 0);
@@ -272,14 +284,14 @@ mod tests {
         assert_eq!(count(policy, &binding.replace("validationActions: [Deny]", narrow)), 0);
         let mut old =
             without(&[Kind::ValidatingAdmissionPolicy, Kind::ValidatingAdmissionPolicyBinding], "");
-        assert_eq!(against(&old, ""), ["validatingadmissionpolicies"]);
+        assert_eq!(obstacle_messages(&old, ""), ["validatingadmissionpolicies"]);
         old.server_version =
             Some(crate::cluster::snapshot::ServerVersion { git_version: "v1.29.4".to_owned() });
-        assert!(against(&old, "").is_empty());
+        assert!(obstacle_messages(&old, "").is_empty());
     }
 
     #[test]
-    fn a_mutating_policy_denies_where_it_fails() {
+    fn fail_closed_mutating_policy_may_deny() {
         let policy = "{apiVersion: admissionregistration.k8s.io/v1, kind: \
             MutatingAdmissionPolicy, metadata: {name: m}, spec: {failurePolicy: Fail, \
             matchConstraints: {resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: \
@@ -287,7 +299,7 @@ mod tests {
         let binding = "{apiVersion: admissionregistration.k8s.io/v1, kind: \
             MutatingAdmissionPolicyBinding, metadata: {name: m}, spec: {policyName: m}}";
         let found = |policy: &str, binding: &str| {
-            against(&snapshot(&format!("{policy}\n---\n{binding}")), "").len()
+            obstacle_messages(&snapshot(&format!("{policy}\n---\n{binding}")), "").len()
         };
         assert_eq!(found(policy, binding), 1);
         assert_eq!(found(&policy.replace("Policy: Fail", "Policy: Ignore"), binding), 0);
@@ -297,7 +309,7 @@ mod tests {
     }
 
     #[test]
-    fn a_policy_that_denies_pods_is_not_known() {
+    fn matching_deny_policy_gives_undecided() {
         let policy = |constraints: &str, narrowed: &str| {
             let read = snapshot(&format!(
                 "{{apiVersion: v1, kind: Namespace, metadata: {{name: app, labels: {{team: a}}}}}}
@@ -306,7 +318,7 @@ mod tests {
 ---
 {{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {{name: b}}, spec: {{policyName: p, validationActions: [Deny]{narrowed}}}}}"
             ));
-            against(&read, "").len()
+            obstacle_messages(&read, "").len()
         };
         let rules = |version: &str| {
             format!(

@@ -9,10 +9,10 @@ use crate::cluster::objects::{Container, PodSpec, SecurityContext, SecurityProfi
 use crate::cluster::snapshot::Snapshot;
 
 /// Namespace label that sets the enforced level.
-const ENFORCE: &str = "pod-security.kubernetes.io/enforce";
+const ENFORCE_LABEL: &str = "pod-security.kubernetes.io/enforce";
 
 /// Capabilities that `baseline` allows containers to add.
-const CAPABILITIES: [&str; 13] = [
+const BASELINE_CAPABILITIES: [&str; 13] = [
     "AUDIT_WRITE",
     "CHOWN",
     "DAC_OVERRIDE",
@@ -29,7 +29,7 @@ const CAPABILITIES: [&str; 13] = [
 ];
 
 /// Sysctls that every version of `baseline` allows.
-const SYSCTLS: [&str; 5] = [
+const BASELINE_SYSCTLS: [&str; 5] = [
     "kernel.shm_rmid_forced",
     "net.ipv4.ip_local_port_range",
     "net.ipv4.tcp_syncookies",
@@ -40,12 +40,12 @@ const SYSCTLS: [&str; 5] = [
 /// Returns an obstacle if the spec violates the namespace's enforced level.
 pub(super) fn obstacle(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> Option<Obstacle> {
     // An unread namespace is reported where its deletion is checked, so it is ignored here.
-    let level = snapshot.namespaces.find("", namespace)?.metadata.labels.get(ENFORCE)?;
+    let level = snapshot.namespaces.find("", namespace)?.metadata.labels.get(ENFORCE_LABEL)?;
     let violation = match level.as_str() {
         "privileged" => None,
-        "baseline" => baseline(spec),
+        "baseline" => baseline_violation(spec),
         // Upstream treats an invalid level as `restricted`.
-        _ => baseline(spec).or_else(|| restricted(spec)),
+        _ => baseline_violation(spec).or_else(|| restricted_violation(spec)),
     }?;
     Some(Obstacle::Undecided {
         what: format!("whether Pod Security admits new pods of namespace {namespace}"),
@@ -72,7 +72,7 @@ fn confined(profile: &SecurityProfile) -> bool {
 }
 
 /// Returns the first `baseline` violation in the spec.
-fn baseline(spec: &PodSpec) -> Option<&'static str> {
+fn baseline_violation(spec: &PodSpec) -> Option<&'static str> {
     let probed_elsewhere = |container: &Container| {
         let probes =
             [&container.liveness_probe, &container.readiness_probe, &container.startup_probe];
@@ -95,7 +95,11 @@ fn baseline(spec: &PodSpec) -> Option<&'static str> {
         (
             "capabilities",
             any(&|context| {
-                context.capabilities.add.iter().any(|name| !CAPABILITIES.contains(&name.as_str()))
+                context
+                    .capabilities
+                    .add
+                    .iter()
+                    .any(|name| !BASELINE_CAPABILITIES.contains(&name.as_str()))
             }),
         ),
         ("procMount", any(&|context| !matches!(context.proc_mount.as_str(), "" | "Default"))),
@@ -130,7 +134,10 @@ fn baseline(spec: &PodSpec) -> Option<&'static str> {
         (
             "sysctls",
             any(&|context| {
-                context.sysctls.iter().any(|sysctl| !SYSCTLS.contains(&sysctl.name.as_str()))
+                context
+                    .sysctls
+                    .iter()
+                    .any(|sysctl| !BASELINE_SYSCTLS.contains(&sysctl.name.as_str()))
             }),
         ),
         ("hostProcess", any(&|context| context.windows_options.host_process)),
@@ -139,13 +146,16 @@ fn baseline(spec: &PodSpec) -> Option<&'static str> {
 }
 
 /// Returns the first `restricted` violation in a spec that meets `baseline`.
-fn restricted(spec: &PodSpec) -> Option<&'static str> {
+fn restricted_violation(spec: &PodSpec) -> Option<&'static str> {
     let pod = &spec.security_context;
     let all = |holds: &dyn Fn(&SecurityContext) -> bool| {
         containers(spec).all(|container| holds(&container.security_context))
     };
     let rules: [(&'static str, bool); 6] = [
-        ("a volume of a forbidden type", spec.volumes.iter().any(|volume| !plain(volume))),
+        (
+            "a volume of a forbidden type",
+            spec.volumes.iter().any(|volume| !is_restricted_volume_type(volume)),
+        ),
         (
             "allowPrivilegeEscalation",
             !all(&|context| context.allow_privilege_escalation == Some(false)),
@@ -179,7 +189,7 @@ fn restricted(spec: &PodSpec) -> Option<&'static str> {
 
 /// Returns whether `restricted` allows the volume's type. Only the types that the snapshot records
 /// are checked.
-fn plain(volume: &Volume) -> bool {
+fn is_restricted_volume_type(volume: &Volume) -> bool {
     volume.host_path.is_none()
         && volume.nfs.is_none()
         && volume.gce_persistent_disk.is_none()
@@ -196,7 +206,7 @@ mod tests {
     use super::*;
     use crate::kubernetes::testing::snapshot;
 
-    fn said(level: &str, spec: &str) -> String {
+    fn first_violation(level: &str, spec: &str) -> String {
         let snapshot = snapshot(&format!(
             "apiVersion: v1\nkind: Namespace\nmetadata: {{name: d, labels: \
                 {{pod-security.kubernetes.io/enforce: {level}}}}}"
@@ -214,7 +224,7 @@ mod tests {
     #[test]
     fn baseline_forbids() {
         assert_eq!(
-            said("baseline", "{containers: [{name: c, ports: [{containerPort: 80}]}]}"),
+            first_violation("baseline", "{containers: [{name: c, ports: [{containerPort: 80}]}]}"),
             "fine"
         );
         for (spec, what) in [
@@ -241,13 +251,13 @@ mod tests {
             ("securityContext: {sysctls: [{name: kernel.msgmax}]}", "sysctls"),
             ("securityContext: {windowsOptions: {hostProcess: true}}", "hostProcess"),
         ] {
-            assert_eq!(said("baseline", &format!("{{{spec}}}")), what, "{spec}");
-            assert_eq!(said("restricted", &format!("{{{spec}}}")), what, "{spec}");
-            assert_eq!(said("privileged", &format!("{{{spec}}}")), "fine", "{spec}");
+            assert_eq!(first_violation("baseline", &format!("{{{spec}}}")), what, "{spec}");
+            assert_eq!(first_violation("restricted", &format!("{{{spec}}}")), what, "{spec}");
+            assert_eq!(first_violation("privileged", &format!("{{{spec}}}")), "fine", "{spec}");
         }
         let allowed = "securityContext: {seccompProfile: {type: Localhost}, sysctls: [{name: \
             net.ipv4.tcp_syncookies}], seLinuxOptions: {type: container_t}}";
-        assert_eq!(said("baseline", &format!("{{{allowed}}}")), "fine");
+        assert_eq!(first_violation("baseline", &format!("{{{allowed}}}")), "fine");
     }
 
     #[test]
@@ -261,13 +271,19 @@ mod tests {
                     {{{container}}}}}]}}"
             )
         };
-        assert_eq!(said("restricted", &spec(pod, container, "")), "fine");
-        assert_eq!(said("restricted", &spec("", &format!("{pod}, {container}"), "")), "fine");
+        assert_eq!(first_violation("restricted", &spec(pod, container, "")), "fine");
         assert_eq!(
-            said("restricted", &spec(pod, container, "volumes: [{name: v, emptyDir: {}}], ")),
+            first_violation("restricted", &spec("", &format!("{pod}, {container}"), "")),
             "fine"
         );
-        assert_eq!(said("baseline", &spec("", "", "")), "fine");
+        assert_eq!(
+            first_violation(
+                "restricted",
+                &spec(pod, container, "volumes: [{name: v, emptyDir: {}}], ")
+            ),
+            "fine"
+        );
+        assert_eq!(first_violation("baseline", &spec("", "", "")), "fine");
         for (what, pod, container, more) in [
             ("allowPrivilegeEscalation", pod, "capabilities: {drop: [ALL]}", ""),
             ("runAsNonRoot", "seccompProfile: {type: RuntimeDefault}", container, ""),
@@ -287,8 +303,8 @@ mod tests {
                 "volumes: [{name: v, nfs: {server: x, path: /}}], ",
             ),
         ] {
-            assert_eq!(said("restricted", &spec(pod, container, more)), what);
-            assert_eq!(said("unheard-of", &spec(pod, container, more)), what);
+            assert_eq!(first_violation("restricted", &spec(pod, container, more)), what);
+            assert_eq!(first_violation("unheard-of", &spec(pod, container, more)), what);
         }
     }
 }

@@ -36,7 +36,7 @@ pub(super) fn obstacles(snapshot: &Snapshot, namespace: &str, labels: &StringMap
 /// Returns the policies that may deny a request. `requested` describes the request in messages.
 pub fn may_deny(snapshot: &Snapshot, request: &Request<'_>, requested: &str) -> Vec<Obstacle> {
     let what = |name: &str| format!("whether {name} admits {requested}");
-    let mut found = mutating(snapshot, request, &what);
+    let mut found = mutating_obstacles(snapshot, request, &what);
     // Check for policies first: without a server version, the version check scans all nodes.
     if matches!(snapshot.admission_policies.all(), Ok([])) || !VALIDATING_POLICIES.holds(snapshot) {
         return found;
@@ -62,10 +62,10 @@ pub fn may_deny(snapshot: &Snapshot, request: &Request<'_>, requested: &str) -> 
             .filter(|binding| binding.spec.validation_actions.iter().any(|action| action == "Deny"))
             .filter(|binding| {
                 let narrowed = binding.spec.match_resources.as_ref();
-                narrowed.is_none_or(|resources| concerns(snapshot, resources, request, true))
+                narrowed.is_none_or(|resources| may_match(snapshot, resources, request, true))
             })
             .count();
-        if denies > 0 && concerns(snapshot, &policy.spec.match_constraints, request, false) {
+        if denies > 0 && may_match(snapshot, &policy.spec.match_constraints, request, false) {
             found.push(Obstacle::Undecided {
                 what: what(&format!("the validating admission policy {name}")),
                 why: "its CEL expressions are not evaluated (try --dry-run=server)".to_owned(),
@@ -78,7 +78,7 @@ pub fn may_deny(snapshot: &Snapshot, request: &Request<'_>, requested: &str) -> 
 
 /// Returns the mutating policies whose failure denies the request. The API is new and rarely used,
 /// so an unread list is assumed to be empty unless reading it was forbidden.
-fn mutating(
+fn mutating_obstacles(
     snapshot: &Snapshot,
     request: &Request<'_>,
     what: &dyn Fn(&str) -> String,
@@ -95,14 +95,14 @@ fn mutating(
         bindings.any(|binding| {
             let narrowed = binding.spec.match_resources.as_ref();
             binding.spec.policy_name == name
-                && narrowed.is_none_or(|resources| concerns(snapshot, resources, request, true))
+                && narrowed.is_none_or(|resources| may_match(snapshot, resources, request, true))
         })
     };
     let policies = snapshot.mutating_policies.seen().iter();
     let denying = policies.filter(|policy| {
         policy.spec.failure_policy.as_deref() != Some("Ignore")
             && in_force(&policy.metadata.name)
-            && concerns(snapshot, &policy.spec.match_constraints, request, false)
+            && may_match(snapshot, &policy.spec.match_constraints, request, false)
     });
     denying
         .map(|policy| Obstacle::Undecided {
@@ -115,13 +115,13 @@ fn mutating(
 
 /// Returns whether the request matches, or may match. A binding without rules inherits its
 /// policy's.
-fn concerns(
+fn may_match(
     snapshot: &Snapshot,
     resources: &MatchResources,
     request: &Request<'_>,
     of_binding: bool,
 ) -> bool {
-    let meant = |rules: &[WebhookRule], selectors: bool| {
+    let match_rules = |rules: &[WebhookRule], selectors: bool| {
         let webhook = Webhook {
             rules: rules.to_vec(),
             namespace_selector: resources.namespace_selector.clone().filter(|_| selectors),
@@ -143,6 +143,6 @@ fn concerns(
         [] if of_binding => &every,
         rules => rules,
     };
-    meant(rules, true) != Called::No
-        && meant(&resources.exclude_resource_rules, false) != Called::Yes
+    match_rules(rules, true) != Called::No
+        && match_rules(&resources.exclude_resource_rules, false) != Called::Yes
 }

@@ -6,24 +6,24 @@ use crate::cluster::objects::{PodSpec, PriorityClass, ResourceQuota};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
 /// Classes that the API server creates itself (`pkg/apis/scheduling/v1/helpers.go`).
-const SYSTEM: [&str; 2] = ["system-cluster-critical", "system-node-critical"];
+const SYSTEM_CLASSES: [&str; 2] = ["system-cluster-critical", "system-node-critical"];
 
-fn class(spec: &PodSpec) -> Option<&str> {
+fn class_name(spec: &PodSpec) -> Option<&str> {
     spec.priority_class_name.as_deref().filter(|name| !name.is_empty())
 }
 
 /// Returns the global default class. Among several, the lowest value wins
 /// (getDefaultPriorityClass).
-fn default(snapshot: &Snapshot) -> Option<&PriorityClass> {
+fn default_class(snapshot: &Snapshot) -> Option<&PriorityClass> {
     let classes = snapshot.priority_classes.seen().iter();
     classes.filter(|class| class.global_default).min_by_key(|class| class.value)
 }
 
 /// Sets the pod's class name, priority and preemption policy.
 pub(super) fn resolve(snapshot: &Snapshot, spec: &mut PodSpec) {
-    let found = match class(spec) {
+    let found = match class_name(spec) {
         Some(name) => snapshot.priority_classes.find("", name),
-        None => default(snapshot),
+        None => default_class(snapshot),
     };
     if let Some(class) = found {
         spec.priority_class_name = Some(class.metadata.name.clone());
@@ -35,12 +35,16 @@ pub(super) fn resolve(snapshot: &Snapshot, spec: &mut PodSpec) {
 /// Returns the read error if the pod names no class and PriorityClasses were not read. The old
 /// pod's lack of a class proves little, because a default class may have been added since.
 pub fn default_unread(snapshot: &Snapshot, spec: &PodSpec) -> Option<NotRead> {
-    snapshot.priority_classes.all().err().filter(|_| class(spec).is_none())
+    snapshot.priority_classes.all().err().filter(|_| class_name(spec).is_none())
 }
 
 /// Returns an obstacle if an unread default class could put the pod under a quota that is scoped by
 /// PriorityClass.
-pub(super) fn rationed(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> Option<Obstacle> {
+pub(super) fn unread_default_class_quota(
+    snapshot: &Snapshot,
+    namespace: &str,
+    spec: &PodSpec,
+) -> Option<Obstacle> {
     let missing = default_unread(snapshot, spec)?;
     let by_class = |quota: &&ResourceQuota| {
         let scopes =
@@ -60,7 +64,7 @@ pub(super) fn rationed(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> 
 
 /// Returns an obstacle if the pod's PriorityClass is missing or was not read.
 pub(super) fn obstacle(snapshot: &Snapshot, spec: &PodSpec) -> Option<Obstacle> {
-    let name = class(spec).filter(|name| !SYSTEM.contains(name))?;
+    let name = class_name(spec).filter(|name| !SYSTEM_CLASSES.contains(name))?;
     match snapshot.priority_classes.get("", name) {
         Ok(Some(_)) => None,
         Ok(None) => Some(Obstacle::Refused(format!("no PriorityClass with name {name} was found"))),

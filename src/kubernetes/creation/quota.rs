@@ -14,7 +14,7 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::quantity::{Quantity, QuantityError};
 
 /// Resources that every container must specify if a quota tracks them.
-const MUST_STATE: [&str; 6] =
+const REQUIRED_RESOURCES: [&str; 6] =
     ["cpu", "limits.cpu", "limits.memory", "memory", "requests.cpu", "requests.memory"];
 
 /// Quota usage of one or more pods, keyed by quota resource name.
@@ -50,7 +50,7 @@ impl Charge {
     pub fn of(spec: &PodSpec, finished: bool) -> Result<Self, QuantityError> {
         let mut charge = Amounts::from([("count/pods".to_owned(), Quantity::ONE)]);
         if !finished {
-            charge.extend(named(&requests(spec, true)?, &limits(spec, true)?));
+            charge.extend(quota_usage(&requests(spec, true)?, &limits(spec, true)?));
             charge.insert("pods".to_owned(), Quantity::ONE);
         }
         Ok(Self(charge))
@@ -58,7 +58,7 @@ impl Charge {
 }
 
 /// Maps requests and limits to quota resource names (podComputeUsageHelper).
-fn named(requests: &Amounts, limits: &Amounts) -> Amounts {
+fn quota_usage(requests: &Amounts, limits: &Amounts) -> Amounts {
     let mut named = Amounts::new();
     for (name, amount) in requests {
         let native = matches!(name.as_str(), "cpu" | "memory" | "ephemeral-storage")
@@ -95,11 +95,14 @@ pub fn quotas<'a>(
     namespace: &str,
 ) -> Result<Vec<&'a ResourceQuota>, NotRead> {
     let all = snapshot.quotas.in_namespace(namespace)?;
-    Ok(all.iter().filter(|quota| hard(quota).keys().any(|name| of_pods(name))).collect())
+    Ok(all
+        .iter()
+        .filter(|quota| hard_limits(quota).keys().any(|name| applies_to_pods(name)))
+        .collect())
 }
 
 /// Returns the hard limits, preferring the spec because the status only follows it.
-fn hard(quota: &ResourceQuota) -> &crate::cluster::objects::ResourceList {
+fn hard_limits(quota: &ResourceQuota) -> &crate::cluster::objects::ResourceList {
     match quota.spec.hard.is_empty() {
         true => &quota.status.hard,
         false => &quota.spec.hard,
@@ -107,7 +110,7 @@ fn hard(quota: &ResourceQuota) -> &crate::cluster::objects::ResourceList {
 }
 
 /// Returns whether pods count toward this quota resource (MatchingResources).
-fn of_pods(name: &str) -> bool {
+fn applies_to_pods(name: &str) -> bool {
     let bare =
         name.strip_prefix("requests.").or_else(|| name.strip_prefix("limits.")).unwrap_or(name);
     matches!(name, "pods" | "count/pods")
@@ -123,8 +126,8 @@ impl<'a> Quota<'a> {
     /// Fails if a quantity is invalid, or the status lacks the usage for a limit.
     pub fn new(quota: &'a ResourceQuota) -> Result<Self, String> {
         let read = |list| read(list).map_err(|error| error.to_string());
-        let mut hard = read(hard(quota))?;
-        hard.retain(|name, _| of_pods(name));
+        let mut hard = read(hard_limits(quota))?;
+        hard.retain(|name, _| applies_to_pods(name));
         let used = read(&quota.status.used)?;
         match hard.keys().find(|name| !used.contains_key(*name)) {
             Some(name) => Err(format!("its status does not say how much of {name} is used")),
@@ -168,7 +171,7 @@ impl<'a> Quota<'a> {
             return None;
         }
         let mut missing: Vec<String> = Vec::new();
-        for resource in MUST_STATE.iter().filter(|name| self.hard.contains_key(**name)) {
+        for resource in REQUIRED_RESOURCES.iter().filter(|name| self.hard.contains_key(**name)) {
             let stated = |container: &crate::cluster::objects::Container| {
                 let (part, name) = match resource.strip_prefix("limits.") {
                     Some(name) => (&container.resources.limits, name),
@@ -336,7 +339,7 @@ mod tests {
     }
 
     #[test]
-    fn every_resource_by_its_names() {
+    fn tracks_each_quota_resource_name() {
         let pod = container(
             "requests: {cpu: 500m, memory: 1Gi, nvidia.com/gpu: 1, hugepages-2Mi: 2Mi}, limits: \
                 {cpu: 1}",
@@ -366,7 +369,7 @@ mod tests {
     }
 
     #[test]
-    fn the_overhead_of_a_runtime_class_is_a_limit_only_beside_one() {
+    fn overhead_is_added_only_to_limits_that_are_set() {
         let charged = |limits: &str| {
             let pod = spec(&format!(
                 "overhead: {{cpu: 250m}}, containers: [{{name: main, resources: {{requests: \
@@ -384,7 +387,7 @@ mod tests {
     }
 
     #[test]
-    fn where_a_quota_is() {
+    fn exposes_namespace_and_name() {
         let quota = quota("", "", "");
         let quota = Quota::new(&quota).unwrap();
         assert_eq!((quota.namespace(), quota.name()), ("app", "q"));
@@ -397,7 +400,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_counted_must_be_stated() {
+    fn tracked_resources_must_be_specified() {
         let quota = quota(
             "",
             "requests.cpu: 4, limits.memory: 1Gi, requests.nvidia.com/gpu: 1",
@@ -479,7 +482,7 @@ mod tests {
     }
 
     #[test]
-    fn a_status_that_is_not_there_tells_nothing() {
+    fn missing_or_invalid_status_is_an_error() {
         assert!(Quota::new(&quota("", "pods: 1", "")).is_err());
         assert!(Quota::new(&quota("", "pods: many", "pods: 0")).is_err());
         // Pods do not count toward these resources.

@@ -33,7 +33,7 @@ pub(super) fn obstacles(
             attachment.spec.node_name == ran_on.metadata.name
                 && attachment.spec.source.persistent_volume_name.as_deref() == Some(volume.as_str())
         })?;
-        let away = away(snapshot, &attachment.spec.attacher)?;
+        let away = stopped_attacher(snapshot, &attachment.spec.attacher)?;
         Some(Obstacle {
             nodes: NodeSet::first_of(placement.size()).split(&NodeSet::from_iter([here])).0,
             certain: true,
@@ -52,7 +52,7 @@ pub(super) fn obstacles(
 ///
 /// The attacher's Lease identifies the workload by namespace. Without a Lease, the attachers of all
 /// drivers must be down. An attacher outside the cluster is invisible and assumed to be running.
-fn away(snapshot: &Snapshot, driver: &str) -> Option<String> {
+fn stopped_attacher(snapshot: &Snapshot, driver: &str) -> Option<String> {
     let lease = format!("{LEASE}{driver}");
     let lease = snapshot.leases.seen().iter().find(|found| found.metadata.name == lease);
     let of_driver =
@@ -69,10 +69,10 @@ fn away(snapshot: &Snapshot, driver: &str) -> Option<String> {
         .map(|found| ("StatefulSet", &found.metadata, &found.spec.template.spec));
     let mut attaching = deployments
         .chain(sets)
-        .filter(|(_, meta, spec)| attaches(spec) && of_driver(meta))
+        .filter(|(_, meta, spec)| has_attacher_container(spec) && of_driver(meta))
         .peekable();
     let (kind, meta, _) = *attaching.peek()?;
-    let runs = |pod: &Pod| attaches(&pod.spec) && snapshot.runs(pod);
+    let runs = |pod: &Pod| has_attacher_container(&pod.spec) && snapshot.runs(pod);
     let away = attaching.all(|(_, meta, _)| {
         let pods = snapshot.pods.in_namespace(&meta.namespace);
         pods.is_ok_and(|pods| !pods.iter().any(runs))
@@ -80,6 +80,6 @@ fn away(snapshot: &Snapshot, driver: &str) -> Option<String> {
     away.then(|| format!("{kind} {}/{}", meta.namespace, meta.name))
 }
 
-fn attaches(spec: &PodSpec) -> bool {
+fn has_attacher_container(spec: &PodSpec) -> bool {
     spec.containers.iter().any(|container| container.name.ends_with("attacher"))
 }

@@ -5,13 +5,13 @@
 //! neither.
 
 use super::Obstacle;
-use super::kubelet_admission::{OS, others, stated_systems};
+use super::kubelet_admission::{OS_LABEL, declared_os_names, nodes_with_other_value};
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Node, Pod};
 use crate::kubernetes::scheduling::{Incoming, NodeSet, Placement};
 
 /// Architecture label that the kubelet sets on its node.
-const ARCHITECTURE: &str = "kubernetes.io/arch";
+const ARCH_LABEL: &str = "kubernetes.io/arch";
 
 /// Returns the nodes whose OS or architecture differs from the old pod's node, and those that lack
 /// an image that cannot be pulled.
@@ -23,24 +23,31 @@ pub(super) fn obstacles(
     let obstacle = |label: &str, kind: &str| {
         let own = ran_on.metadata.labels.get(label)?;
         let obstacle = Obstacle {
-            nodes: unproven(placement, incoming, label, others(placement, label, own)),
+            nodes: without_proven_platforms(
+                placement,
+                incoming,
+                label,
+                nodes_with_other_value(placement, label, own),
+            ),
             certain: false,
             // Most images are multi-architecture, but few support several operating systems.
-            only_choice: label == ARCHITECTURE,
+            only_choice: label == ARCH_LABEL,
             why: format!("its image runs on {own} now, and may not support another {kind}"),
         };
         (!obstacle.nodes.is_empty()).then_some(obstacle)
     };
     // If the pod declares its OS, kubelet admission decides instead.
-    let system =
-        stated_systems(incoming).next().is_none().then(|| obstacle(OS, "operating system"));
-    let kinds = system.flatten().into_iter().chain(obstacle(ARCHITECTURE, "architecture"));
-    kinds.chain(never_pulled(placement, incoming, ran_on)).collect()
+    let system = declared_os_names(incoming)
+        .next()
+        .is_none()
+        .then(|| obstacle(OS_LABEL, "operating system"));
+    let kinds = system.flatten().into_iter().chain(obstacle(ARCH_LABEL, "architecture"));
+    kinds.chain(missing_local_image(placement, incoming, ran_on)).collect()
 }
 
 /// Returns the nodes that lack, or may lack, an image with `imagePullPolicy: Never`. A node may
 /// lack it if it runs no replica and its image list is incomplete.
-fn never_pulled(
+fn missing_local_image(
     placement: &Placement<'_>,
     incoming: &Incoming<'_>,
     ran_on: &Node,
@@ -78,14 +85,14 @@ fn never_pulled(
 }
 
 /// Default limit on the images that a kubelet reports (`nodeStatusMaxImages`).
-const MOST_LISTED: usize = 50;
+const MAX_REPORTED_IMAGES: usize = 50;
 
 /// Returns whether a node has an image, or `None` if it is not listed and the list is incomplete.
 fn has_image(node: &Node, image: &str) -> Option<bool> {
     let listed = &node.status.images;
     let found =
         listed.iter().flat_map(|image| image.names.iter()).any(|name| full_name(name) == image);
-    (found || !listed.is_empty() && listed.len() < MOST_LISTED).then_some(found)
+    (found || !listed.is_empty() && listed.len() < MAX_REPORTED_IMAGES).then_some(found)
 }
 
 /// Expands an image reference as runtimes list it: `nginx` is `docker.io/library/nginx:latest`.
@@ -109,7 +116,7 @@ fn is_replica(incoming: &Incoming<'_>, pod: &Pod) -> bool {
 
 /// Removes from `nodes` those whose value of `label` is known to work because a replica is Ready on
 /// such a node.
-fn unproven(
+fn without_proven_platforms(
     placement: &Placement<'_>,
     incoming: &Incoming<'_>,
     label: &str,

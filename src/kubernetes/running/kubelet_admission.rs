@@ -7,33 +7,33 @@ use crate::cluster::ids::NodeId;
 use crate::kubernetes::scheduling::{Incoming, NodeSet, Placement};
 
 /// OS label that the kubelet sets on its node.
-pub(super) const OS: &str = "kubernetes.io/os";
+pub(super) const OS_LABEL: &str = "kubernetes.io/os";
 
 /// Returns the nodes whose kubelet rejects the pod.
 pub(super) fn obstacles(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec<Obstacle> {
     let rejected = |own: &str| Obstacle {
-        nodes: others(placement, OS, own),
+        nodes: nodes_with_other_value(placement, OS_LABEL, own),
         certain: true,
         only_choice: false,
         why: format!("the kubelet there rejects pods whose operating system is {own}"),
     };
-    stated_systems(incoming)
+    declared_os_names(incoming)
         .map(rejected)
-        .chain(groups(placement, incoming))
+        .chain(strict_groups_unsupported(placement, incoming))
         .filter(|obstacle| !obstacle.nodes.is_empty())
         .collect()
 }
 
 /// Returns the OS names in the pod's `spec.os` (rejectPodAdmissionBasedOnOSField) and its own label
 /// (rejectPodAdmissionBasedOnOSSelector). Both must match the node.
-pub(super) fn stated_systems<'a>(
+pub(super) fn declared_os_names<'a>(
     incoming: &Incoming<'a>,
 ) -> impl Iterator<Item = &'a str> + use<'a> {
-    incoming.spec.os.iter().map(|os| os.name.as_str()).chain(incoming.labels.text(OS))
+    incoming.spec.os.iter().map(|os| os.name.as_str()).chain(incoming.labels.text(OS_LABEL))
 }
 
 /// Returns the nodes on which `label` has a value other than `own`.
-pub(super) fn others(placement: &Placement<'_>, label: &str, own: &str) -> NodeSet {
+pub(super) fn nodes_with_other_value(placement: &Placement<'_>, label: &str, own: &str) -> NodeSet {
     let mut nodes = NodeSet::default();
     let domains = placement.domains(label);
     let others = domains.iter().filter(|(value, _)| *value != own);
@@ -43,7 +43,10 @@ pub(super) fn others(placement: &Placement<'_>, label: &str, own: &str) -> NodeS
 
 /// Returns the nodes whose runtime does not support `supplementalGroupsPolicy: Strict`
 /// (rejectPodAdmissionBasedOnSupplementalGroupsPolicy). Kubelets before 1.33 do not check this.
-fn groups(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Option<Obstacle> {
+fn strict_groups_unsupported(
+    placement: &Placement<'_>,
+    incoming: &Incoming<'_>,
+) -> Option<Obstacle> {
     let strict =
         incoming.spec.security_context.supplemental_groups_policy.as_deref() == Some("Strict");
     let lacks =

@@ -28,7 +28,7 @@ mod tests {
     use crate::kubernetes::scheduling::testing::cluster;
 
     #[test]
-    fn a_node_that_says_nothing_is_not_doubted() {
+    fn node_without_ready_condition_is_assumed_ready() {
         let node = |name: &str, status: &str| {
             format!(
                 "node {name} {{status: {{conditions: [{{type: Ready, status: '{status}'}}]}}}}\n"

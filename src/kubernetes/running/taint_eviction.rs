@@ -11,15 +11,17 @@ use crate::kubernetes::scheduling::{Incoming, NodeSet, Placement, Written};
 
 /// Taints of an unready or unreachable node. They are ignored because they disappear when the node
 /// recovers, and nothing starts there until then.
-const PASSING: [&str; 2] = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
+const NODE_HEALTH_TAINTS: [&str; 2] =
+    ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
 
 /// Returns the nodes from which a taint would evict the pod.
 pub(super) fn obstacles(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec<Obstacle> {
     let mut leaves: BTreeMap<(i64, String), NodeSet> = BTreeMap::new();
     for node in placement.evicting().iter() {
         let taints = placement.node(node).node().spec.taints.iter();
-        let evicting = taints
-            .filter(|taint| taint.effect == "NoExecute" && !PASSING.contains(&taint.key.as_str()));
+        let evicting = taints.filter(|taint| {
+            taint.effect == "NoExecute" && !NODE_HEALTH_TAINTS.contains(&taint.key.as_str())
+        });
         let after = |taint: &Taint| {
             placement.tolerating(&incoming.spec.tolerations, taint)?.toleration_seconds
         };
@@ -45,22 +47,22 @@ mod tests {
     use crate::kubernetes::scheduling::testing::{cluster, incoming, pod};
 
     #[test]
-    fn the_first_toleration_of_each_taint_counts_and_the_shortest_of_these() {
+    fn uses_the_shortest_of_the_first_matching_tolerations() {
         let snapshot = cluster(
             "node a {spec: {taints: [{key: k, value: v, effect: NoExecute}, {key: l, effect: NoExecute}]}}
             node b {spec: {taints: [{key: k, effect: NoSchedule}]}}
             node c {spec: {taints: [{key: node.kubernetes.io/not-ready, effect: NoExecute}]}}",
         );
         let placement = Placement::new(&snapshot);
-        let said = |tolerations: &str| {
+        let obstacles_with = |tolerations: &str| {
             let pod = pod(&format!("{{spec: {{tolerations: [{tolerations}]}}}}"));
             obstacles(&placement, &incoming(&pod))
         };
         let (forever, minute) = ("{operator: Exists}", "{operator: Exists, tolerationSeconds: 60}");
-        assert_eq!(said(forever), []);
-        assert_eq!(said(&format!("{forever}, {minute}")), []);
-        assert_eq!(said("{key: other, operator: Exists, tolerationSeconds: 60}"), []);
-        let found = said(
+        assert_eq!(obstacles_with(forever), []);
+        assert_eq!(obstacles_with(&format!("{forever}, {minute}")), []);
+        assert_eq!(obstacles_with("{key: other, operator: Exists, tolerationSeconds: 60}"), []);
+        let found = obstacles_with(
             "{key: l, operator: Exists, tolerationSeconds: 9}, {operator: Exists, \
                 tolerationSeconds: 60}",
         );
@@ -75,7 +77,7 @@ mod tests {
             [expected("it tolerates the taint l:NoExecute for 9 s, and is then deleted", false)]
         );
         assert_eq!(
-            said("{key: k, value: v, tolerationSeconds: 0}"),
+            obstacles_with("{key: k, value: v, tolerationSeconds: 0}"),
             [expected("it tolerates the taint k=v:NoExecute for 0 s, and is then deleted", true)]
         );
     }

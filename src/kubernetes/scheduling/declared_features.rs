@@ -10,7 +10,7 @@ use crate::cluster::snapshot::NODE_STATUS;
 const PLUGIN: Plugin = Plugin::new("NodeDeclaredFeatures");
 
 /// Feature declared by kubelets that can restart all of a pod's containers when one exits.
-const RESTARTS_ALL: &str = "RestartAllContainersOnContainerExits";
+const RESTART_ALL_FEATURE: &str = "RestartAllContainersOnContainerExits";
 
 /// Returns the kubelet feature that a pod needs, if any.
 pub(super) fn needed(spec: &PodSpec) -> Option<&'static str> {
@@ -19,7 +19,7 @@ pub(super) fn needed(spec: &PodSpec) -> Option<&'static str> {
         .iter()
         .chain(&spec.init_containers)
         .flat_map(|container| container.restart_policy_rules.iter());
-    rules.any(|rule| rule.action == "RestartAllContainers").then_some(RESTARTS_ALL)
+    rules.any(|rule| rule.action == "RestartAllContainers").then_some(RESTART_ALL_FEATURE)
 }
 
 /// Rejects a node that does not declare the feature that the pod needs.
@@ -42,10 +42,10 @@ pub(super) fn filter(node: &NodeState<'_>, choice: &NodeChoice) -> Decision {
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{cluster, said};
+    use super::super::testing::{cluster, filter_results};
 
     #[test]
-    fn a_pod_that_restarts_as_a_whole_needs_a_kubelet_that_can() {
+    fn restart_all_containers_requires_the_declared_feature() {
         let nodes = "node a {status: {declaredFeatures: [RestartAllContainersOnContainerExits]}}\n\
             node b {status: {declaredFeatures: [Another]}}\nnode c";
         let pod = |kind: &str, action: &str| {
@@ -55,9 +55,9 @@ mod tests {
         };
         let refused = "node(s) didn't match Pod's required features";
         for kind in ["containers", "initContainers"] {
-            let whole = said(&cluster(nodes), &pod(kind, "RestartAllContainers"));
+            let whole = filter_results(&cluster(nodes), &pod(kind, "RestartAllContainers"));
             assert_eq!(whole, ["fits", refused, refused]);
-            assert_eq!(said(&cluster(nodes), &pod(kind, "Restart")), ["fits"; 3]);
+            assert_eq!(filter_results(&cluster(nodes), &pod(kind, "Restart")), ["fits"; 3]);
         }
     }
 }

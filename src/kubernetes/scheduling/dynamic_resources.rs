@@ -4,7 +4,9 @@
 //! It checks where an allocated ResourceClaim can be used. Device availability is not modeled, so
 //! the result is unknown for a claim that still needs allocation.
 
-use super::{Decision, Filter, Incoming, NodeSet, NodeState, Placement, Plugin, Undecided, first};
+use super::{
+    Decision, Filter, Incoming, NodeSet, NodeState, Placement, Plugin, Undecided, combine,
+};
 use crate::cluster::objects::{NodeSelector, PodSpec, ResourceClaim};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors::matches_node;
@@ -13,13 +15,13 @@ const PLUGIN: Plugin = Plugin::new("DynamicResources");
 
 /// Prefix of an extended resource that names a device class (`k8s.io/api/resource/v1/types.go`,
 /// ResourceDeviceClassPrefix).
-const DEVICE_CLASS: &str = "deviceclass.resource.kubernetes.io/";
+const DEVICE_CLASS_PREFIX: &str = "deviceclass.resource.kubernetes.io/";
 
 const NOT_MODELLED: &str = "which devices are free is not modelled";
 
 /// Returns whether a resource is provided by a DeviceClass rather than reported by nodes.
 pub(super) fn from_device_class(resource: &str) -> bool {
-    resource.starts_with(DEVICE_CLASS)
+    resource.starts_with(DEVICE_CLASS_PREFIX)
 }
 
 fn requests_device_class(spec: &PodSpec) -> bool {
@@ -42,10 +44,10 @@ pub(super) struct DynamicResources<'a> {
 impl<'a> DynamicResources<'a> {
     pub(super) fn new(placement: &Placement<'a>, incoming: &Incoming<'a>) -> Self {
         let mut selectors = Vec::new();
-        let mut said = Vec::new();
+        let mut results = Vec::new();
         for claim in &incoming.spec.resource_claims {
             let Some(name) = &claim.resource_claim_name else {
-                said.push(Decision::Unknown(
+                results.push(Decision::Unknown(
                     format!(
                         "where a new resource claim {} is allocated: {NOT_MODELLED}",
                         claim.name
@@ -54,7 +56,7 @@ impl<'a> DynamicResources<'a> {
                 ));
                 continue;
             };
-            said.push(match placement.snapshot.resource_claims.get(incoming.namespace, name) {
+            results.push(match placement.snapshot.resource_claims.get(incoming.namespace, name) {
                 Err(missing) => Decision::Unknown(Undecided::unread(
                     format!("where resource claim {name} can be used"),
                     &missing,
@@ -67,20 +69,20 @@ impl<'a> DynamicResources<'a> {
                     PLUGIN.refuses(format!("resourceclaim {name:?} is being deleted"))
                 }
                 Ok(Some(claim)) => match &claim.status.allocation {
-                    Some(allocation) if held(placement, claim) => {
+                    Some(allocation) if stays_allocated(placement, claim) => {
                         selectors.extend(&allocation.node_selector);
                         Decision::Fits
                     }
-                    _ => unallocated(placement.snapshot, claim),
+                    _ => check_unallocated(placement.snapshot, claim),
                 },
             });
         }
         if requests_device_class(incoming.spec) {
-            said.push(Decision::Unknown(
+            results.push(Decision::Unknown(
                 format!("where its device class is allocated: {NOT_MODELLED}").into(),
             ));
         }
-        Self { before: first(said.into_iter()), selectors }
+        Self { before: combine(results.into_iter()), selectors }
     }
 
     /// Returns the PreFilter result, which applies to every node.
@@ -106,7 +108,7 @@ impl<'a> Filter<'a> for DynamicResources<'a> {
 /// Returns whether a claim stays allocated, because a scheduled pod or a non-pod consumer uses it.
 /// It is deallocated when the last consumer is gone (`pkg/controller/resourceclaim/controller.go`,
 /// syncClaim).
-fn held(placement: &Placement<'_>, claim: &ResourceClaim) -> bool {
+fn stays_allocated(placement: &Placement<'_>, claim: &ResourceClaim) -> bool {
     let meta = &claim.metadata;
     let uses = |spec: &PodSpec| {
         let names = spec.resource_claims.iter().map(|claim| &claim.resource_claim_name);
@@ -118,7 +120,7 @@ fn held(placement: &Placement<'_>, claim: &ResourceClaim) -> bool {
 }
 
 /// Evaluates an unallocated claim. A missing DeviceClass rejects it before devices are searched.
-fn unallocated(snapshot: &Snapshot, claim: &ResourceClaim) -> Decision {
+fn check_unallocated(snapshot: &Snapshot, claim: &ResourceClaim) -> Decision {
     let requests = &claim.spec.devices.requests;
     if requests.is_empty() {
         return Decision::Fits;
@@ -149,12 +151,12 @@ fn unallocated(snapshot: &Snapshot, claim: &ResourceClaim) -> Decision {
     let free = Decision::Unknown(
         format!("where resource claim {} is allocated: {NOT_MODELLED}", claim.metadata.name).into(),
     );
-    first(missing.chain([free]))
+    combine(missing.chain([free]))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{cluster, said, without};
+    use super::super::testing::{cluster, filter_results, without};
     use crate::cluster::kinds::Kind;
 
     const POD: &str = "{spec: {resourceClaims: [{name: gpu, resourceClaimName: c}]}}";
@@ -219,7 +221,7 @@ mod tests {
             ("resourceclaim d/c".to_owned(), ["fits"; 2]),
         ] {
             assert_eq!(
-                said(&cluster(&format!("node a\nnode b\n{objects}")), POD),
+                filter_results(&cluster(&format!("node a\nnode b\n{objects}")), POD),
                 expected,
                 "{objects}"
             );
@@ -227,9 +229,9 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_known() {
+    fn new_or_unread_claims_give_unknown() {
         assert_eq!(
-            said(
+            filter_results(
                 &cluster("node a"),
                 "{spec: {resourceClaims: [{name: gpu, resourceClaimTemplateName: t}]}}"
             ),
@@ -239,22 +241,22 @@ mod tests {
         let class = "{spec: {containers: [{name: c, resources: {limits: \
             {deviceclass.resource.kubernetes.io/gpu: 1}}}]}}";
         assert_eq!(
-            said(&cluster("node a"), class),
+            filter_results(&cluster("node a"), class),
             ["? where its device class is allocated: which devices are free is not modelled"]
         );
         assert_eq!(
-            said(&without(&[Kind::ResourceClaim], "node a"), POD),
+            filter_results(&without(&[Kind::ResourceClaim], "node a"), POD),
             ["? where resource claim c can be used: resourceclaims.resource.k8s.io in \
                     namespace d were not read"]
         );
         let claim = "node a\nresourceclaim d/c {spec: {devices: {requests: [{name: r, exactly: \
             {deviceClassName: k}}]}}}";
         assert_eq!(
-            said(&without(&[Kind::DeviceClass], claim), POD),
+            filter_results(&without(&[Kind::DeviceClass], claim), POD),
             ["? whether device class k exists: deviceclasses.resource.k8s.io were not read"]
         );
         assert_eq!(
-            said(&without(&[Kind::ResourceClaim, Kind::DeviceClass], "node a"), "{}"),
+            filter_results(&without(&[Kind::ResourceClaim, Kind::DeviceClass], "node a"), "{}"),
             ["fits"]
         );
     }

@@ -8,7 +8,7 @@ use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
 
 use super::inter_pod_affinity::anti_affinity;
-use super::placement::First;
+use super::placement::InitialState;
 use super::{NodeSet, Placement};
 
 impl<'a> Placement<'a> {
@@ -30,7 +30,7 @@ impl<'a> Placement<'a> {
         let mut nodes: NodeSet = joined.keys().copied().collect();
         nodes.add(&left);
         let first = Rc::make_mut(&mut self.first);
-        let First { nodes: states, known, .. } = first;
+        let InitialState { nodes: states, known, .. } = first;
         for (resource, nodes_by_free_capacity) in first.nodes_by_free_capacity.get_mut() {
             let nodes_by_free_capacity = Rc::make_mut(nodes_by_free_capacity);
             for node in nodes.iter() {
@@ -65,11 +65,11 @@ impl<'a> Placement<'a> {
                 read.nodes[usize::from(*pod) - read.first] = home;
             }
         }
-        first.renewed.push(nodes);
+        first.generations.push(nodes);
         // A new identity invalidates the results that prepared pods have cached.
         first.origin = Rc::default();
         first.history.take();
-        *self = Self::as_first(snapshot, self.first.clone());
+        *self = Self::from_initial_state(snapshot, self.first.clone());
     }
 }
 
@@ -95,7 +95,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn who_follows_finds_what_is_read_anew(
+        fn incremental_update_matches_a_fresh_placement(
             pods in prop::collection::vec((0..3_usize, 0..3_u8, any::<bool>(), any::<bool>()), 1..8),
             moves in prop::collection::vec((0..8_usize, 0..3_usize, any::<bool>()), 1..6),
         ) {

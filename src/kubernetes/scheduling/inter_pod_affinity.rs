@@ -16,18 +16,18 @@ use crate::kubernetes::selectors::{empty, matches};
 use super::label_keys::merge_label_keys;
 use super::refusal::EXISTING_ANTI_AFFINITY;
 use super::{
-    Decision, Filter, Incoming, NodeSet, NodeState, Occupant, Placement, Plugin, Undecided, first,
+    Decision, Filter, Incoming, NodeSet, NodeState, Occupant, Placement, Plugin, Undecided, combine,
 };
 
 const PLUGIN: Plugin = Plugin::new("InterPodAffinity");
 
 /// Label that the API server sets on every namespace (`pkg/apis/core/v1/defaults.go`,
 /// SetDefaults_Namespace).
-const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
+const NAMESPACE_NAME_LABEL: &str = "kubernetes.io/metadata.name";
 
 /// A three-valued match result. `Unknown` describes the missing data.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Holds {
+enum Match {
     Yes,
     No,
     Unknown(Undecided),
@@ -91,7 +91,7 @@ pub fn wants_to_be_near(
     placed: &Occupant<'_>,
 ) -> bool {
     let terms = terms(affinity(waits.spec), waits.namespace, waits.labels);
-    meant_by_all(&terms, placement, placed.namespace, placed.labels) == Holds::Yes
+    matches_all_terms(&terms, placement, placed.namespace, placed.labels) == Match::Yes
 }
 
 /// Returns a pod's required anti-affinity terms.
@@ -116,29 +116,29 @@ impl<'a> Term<'a> {
 
     /// Returns whether the term matches a pod (`k8s.io/kube-scheduler/framework/types.go`,
     /// AffinityTerm.Matches).
-    fn means(&self, placement: &Placement<'_>, namespace: &str, labels: &StringMap) -> Holds {
+    fn matches_pod(&self, placement: &Placement<'_>, namespace: &str, labels: &StringMap) -> Match {
         if !self.selector.as_ref().is_some_and(|selector| matches(selector, labels)) {
-            return Holds::No;
+            return Match::No;
         }
         match &self.spec.namespace_selector {
-            _ if self.spec.namespaces.iter().any(|listed| listed == namespace) => Holds::Yes,
-            None if self.spec.namespaces.is_empty() && self.namespace == namespace => Holds::Yes,
-            None => Holds::No,
-            Some(selector) if empty(selector) => Holds::Yes,
+            _ if self.spec.namespaces.iter().any(|listed| listed == namespace) => Match::Yes,
+            None if self.spec.namespaces.is_empty() && self.namespace == namespace => Match::Yes,
+            None => Match::No,
+            Some(selector) if empty(selector) => Match::Yes,
             Some(selector) => match placement.snapshot.namespaces.get("", namespace) {
                 Ok(Some(found)) => {
                     let mut labels = Cow::Borrowed(&found.metadata.labels);
-                    if !labels.contains_key(NAMESPACE_NAME) {
-                        labels.to_mut().insert(NAMESPACE_NAME.into(), namespace.into());
+                    if !labels.contains_key(NAMESPACE_NAME_LABEL) {
+                        labels.to_mut().insert(NAMESPACE_NAME_LABEL.into(), namespace.into());
                     }
-                    if matches(selector, &labels) { Holds::Yes } else { Holds::No }
+                    if matches(selector, &labels) { Match::Yes } else { Match::No }
                 }
-                Ok(None) => Holds::Unknown(
+                Ok(None) => Match::Unknown(
                     format!("the labels of namespace {namespace}: it is not there").into(),
                 ),
                 Err(unread) => {
                     let what = format!("the labels of namespace {namespace}");
-                    Holds::Unknown(Undecided::unread(what, &unread))
+                    Match::Unknown(Undecided::unread(what, &unread))
                 }
             },
         }
@@ -146,18 +146,18 @@ impl<'a> Term<'a> {
 }
 
 /// Returns whether a pod matches every term (podMatchesAllAffinityTerms).
-fn meant_by_all(
+fn matches_all_terms(
     terms: &[Term<'_>],
     placement: &Placement<'_>,
     namespace: &str,
     labels: &StringMap,
-) -> Holds {
-    let mut result = Holds::Yes;
+) -> Match {
+    let mut result = Match::Yes;
     for term in terms {
-        match term.means(placement, namespace, labels) {
-            Holds::No => return Holds::No,
-            Holds::Unknown(reason) => result = Holds::Unknown(reason),
-            Holds::Yes => {}
+        match term.matches_pod(placement, namespace, labels) {
+            Match::No => return Match::No,
+            Match::Unknown(reason) => result = Match::Unknown(reason),
+            Match::Yes => {}
         }
     }
     result
@@ -169,11 +169,11 @@ fn meant_by_all(
 struct Domains<'a>(BTreeMap<(&'a str, &'a str), Option<Undecided>>);
 
 impl<'a> Domains<'a> {
-    fn record(&mut self, node: &NodeState<'a>, key: &'a str, holds: &Holds) {
+    fn record(&mut self, node: &NodeState<'a>, key: &'a str, holds: &Match) {
         let reason = match holds {
-            Holds::No => return,
-            Holds::Yes => None,
-            Holds::Unknown(reason) => Some(reason.clone()),
+            Match::No => return,
+            Match::Yes => None,
+            Match::Unknown(reason) => Some(reason.clone()),
         };
         if let Some(value) = node.node.metadata.labels.get(key) {
             let present = self.0.entry((key, value)).or_insert_with(|| reason.clone());
@@ -183,11 +183,11 @@ impl<'a> Domains<'a> {
         }
     }
 
-    fn holds(&self, key: &str, value: &str) -> Holds {
+    fn holds(&self, key: &str, value: &str) -> Match {
         match self.0.get(&(key, value)) {
-            None => Holds::No,
-            Some(None) => Holds::Yes,
-            Some(Some(reason)) => Holds::Unknown(reason.clone()),
+            None => Match::No,
+            Some(None) => Match::Yes,
+            Some(Some(reason)) => Match::Unknown(reason.clone()),
         }
     }
 
@@ -196,10 +196,10 @@ impl<'a> Domains<'a> {
         if self.0.is_empty() {
             return Decision::Fits;
         }
-        first(node.node.metadata.labels.iter().map(|(key, value)| match self.holds(key, value) {
-            Holds::Yes => PLUGIN.refuses_for_pods(words),
-            Holds::No => Decision::Fits,
-            Holds::Unknown(reason) => Decision::Unknown(reason),
+        combine(node.node.metadata.labels.iter().map(|(key, value)| match self.holds(key, value) {
+            Match::Yes => PLUGIN.refuses_for_pods(words),
+            Match::No => Decision::Fits,
+            Match::Unknown(reason) => Decision::Unknown(reason),
         }))
     }
 }
@@ -216,7 +216,7 @@ impl<'a> AntiAffinityIndex<'a> {
     pub(super) fn new(nodes: &[NodeState<'a>]) -> Self {
         let mut known = Self(HashMap::default());
         for (node, state) in NodeId::all(nodes.len()).zip(nodes) {
-            for (label, place) in Self::on(state) {
+            for (label, place) in Self::entries(state) {
                 known.0.entry(label).or_default().insert((node, place));
             }
         }
@@ -225,18 +225,18 @@ impl<'a> AntiAffinityIndex<'a> {
 
     /// Replaces a node's entries with those of its new state.
     pub(super) fn exchange(&mut self, node: NodeId, old: &NodeState<'a>, new: &NodeState<'a>) {
-        for (label, place) in Self::on(old) {
+        for (label, place) in Self::entries(old) {
             if let Some(known) = self.0.get_mut(&label) {
                 known.remove(&(node, place));
             }
         }
-        for (label, place) in Self::on(new) {
+        for (label, place) in Self::entries(new) {
             self.0.entry(label).or_default().insert((node, place));
         }
     }
 
     /// Returns the index key and position for each anti-affinity term of the node's pods.
-    fn on(state: &NodeState<'a>) -> impl Iterator<Item = (Option<Label<'a>>, usize)> {
+    fn entries(state: &NodeState<'a>) -> impl Iterator<Item = (Option<Label<'a>>, usize)> {
         state.occupants().enumerate().flat_map(|(place, pod)| {
             let selectors =
                 anti_affinity(pod.spec).iter().filter_map(|term| term.label_selector.as_ref());
@@ -248,7 +248,7 @@ impl<'a> AntiAffinityIndex<'a> {
     }
 
     /// Returns the pods whose anti-affinity may match a pod with these labels.
-    fn of(&self, labels: &StringMap) -> Vec<(NodeId, usize)> {
+    fn candidates(&self, labels: &StringMap) -> Vec<(NodeId, usize)> {
         let labels = labels.iter().map(|(key, value)| Some((key.as_str(), value.as_str())));
         let known = labels.chain([None]).filter_map(|label| self.0.get(&label));
         known.flatten().copied().collect()
@@ -262,7 +262,7 @@ pub(super) struct InterPodAffinity<'a> {
     /// Domains with a pod that matches every affinity term.
     wanted: Domains<'a>,
     /// Whether the pod matches its own affinity terms.
-    own: Holds,
+    own: Match,
     /// Domains with a pod that matches an anti-affinity term.
     anti_affinity: Domains<'a>,
     /// Domains with a pod whose anti-affinity matches the incoming pod.
@@ -280,7 +280,7 @@ impl<'a> InterPodAffinity<'a> {
         let affinity = terms(affinity(incoming.spec), incoming.namespace, incoming.labels);
 
         let mut this = Self {
-            own: meant_by_all(&affinity, placement, incoming.namespace, incoming.labels),
+            own: matches_all_terms(&affinity, placement, incoming.namespace, incoming.labels),
             affinity,
             anti: terms(anti_affinity(incoming.spec), incoming.namespace, incoming.labels),
             wanted: Domains::default(),
@@ -293,20 +293,25 @@ impl<'a> InterPodAffinity<'a> {
         if own.iter().any(|term| term.namespace_selector.is_some()) {
             for node in placement.nodes() {
                 for pod in node.occupants() {
-                    this.note_if_meant(placement, node, &pod);
-                    this.note_if_repelling(placement, node, &pod, incoming);
+                    this.record_matching_pod(placement, node, &pod);
+                    this.record_existing_anti_affinity(placement, node, &pod, incoming);
                 }
             }
             return this;
         }
         for (node, pod) in placement.newer_with_anti_affinity() {
-            this.note_if_repelling(placement, node, &pod, incoming);
+            this.record_existing_anti_affinity(placement, node, &pod, incoming);
         }
         let first = &placement.first;
-        for (node, place) in first.anti_affinity.of(incoming.labels) {
+        for (node, place) in first.anti_affinity.candidates(incoming.labels) {
             let (pod, _) = &first.nodes[node].read[place];
-            if placement.unmoved(node, pod) {
-                this.note_if_repelling(placement, &first.nodes[node], &Occupant::of(pod), incoming);
+            if placement.is_unmodified(node, pod) {
+                this.record_existing_anti_affinity(
+                    placement,
+                    &first.nodes[node],
+                    &Occupant::of(pod),
+                    incoming,
+                );
             }
         }
         let mut namespaces: BTreeSet<&str> =
@@ -318,31 +323,31 @@ impl<'a> InterPodAffinity<'a> {
             own.iter().filter_map(|term| term.label_selector.as_ref()).collect();
         for namespace in namespaces {
             for (node, pod) in placement.pods_in(namespace, &selectors) {
-                this.note_if_meant(placement, placement.node(node), &pod);
+                this.record_matching_pod(placement, placement.node(node), &pod);
             }
         }
         this
     }
 
     /// Records the domains of an existing pod that matches the incoming pod's terms.
-    fn note_if_meant(
+    fn record_matching_pod(
         &mut self,
         placement: &Placement<'_>,
         node: &NodeState<'a>,
         pod: &Occupant<'a>,
     ) {
-        let meant = meant_by_all(&self.affinity, placement, pod.namespace, pod.labels);
+        let matched = matches_all_terms(&self.affinity, placement, pod.namespace, pod.labels);
         for term in &self.affinity {
-            self.wanted.record(node, &term.spec.topology_key, &meant);
+            self.wanted.record(node, &term.spec.topology_key, &matched);
         }
         for term in &self.anti {
-            let meant = term.means(placement, pod.namespace, pod.labels);
-            self.anti_affinity.record(node, &term.spec.topology_key, &meant);
+            let matched = term.matches_pod(placement, pod.namespace, pod.labels);
+            self.anti_affinity.record(node, &term.spec.topology_key, &matched);
         }
     }
 
     /// Records the domains of an existing pod whose anti-affinity matches the incoming pod.
-    fn note_if_repelling(
+    fn record_existing_anti_affinity(
         &mut self,
         placement: &Placement<'_>,
         node: &NodeState<'a>,
@@ -357,12 +362,12 @@ impl<'a> InterPodAffinity<'a> {
         };
         for spec in anti_affinity(pod.spec).iter().filter(reaches) {
             let term = Term::new(spec, pod.namespace, pod.labels);
-            let meant = term.means(placement, incoming.namespace, incoming.labels);
-            self.existing_anti_affinity.record(node, &spec.topology_key, &meant);
+            let matched = term.matches_pod(placement, incoming.namespace, incoming.labels);
+            self.existing_anti_affinity.record(node, &spec.topology_key, &matched);
         }
     }
 
-    fn satisfied(&self, node: &NodeState<'_>) -> Decision {
+    fn check_affinity(&self, node: &NodeState<'_>) -> Decision {
         let refused = || PLUGIN.refuses("node(s) didn't match pod affinity rules");
         let mut missing = false;
         let mut unknown = None;
@@ -371,9 +376,9 @@ impl<'a> InterPodAffinity<'a> {
                 return refused();
             };
             match self.wanted.holds(&term.spec.topology_key, value) {
-                Holds::Yes => {}
-                Holds::No => missing = true,
-                Holds::Unknown(reason) => unknown = Some(reason),
+                Match::Yes => {}
+                Match::No => missing = true,
+                Match::Unknown(reason) => unknown = Some(reason),
             }
         }
         if let Some(unread) = self.unread.as_ref().filter(|_| missing) {
@@ -385,11 +390,11 @@ impl<'a> InterPodAffinity<'a> {
             // If no pod matches anywhere, upstream admits a pod that matches its own terms, so that
             // the first pod of a group can be scheduled (satisfyPodAffinity).
             _ if missing && self.wanted.0.is_empty() => match &self.own {
-                Holds::Yes => Decision::Fits,
-                Holds::No => refused(),
-                Holds::Unknown(reason) => Decision::Unknown(reason.clone()),
+                Match::Yes => Decision::Fits,
+                Match::No => refused(),
+                Match::Unknown(reason) => Decision::Unknown(reason.clone()),
             },
-            _ if missing && self.own == Holds::No => refused(),
+            _ if missing && self.own == Match::No => refused(),
             Some(reason) => Decision::Unknown(reason),
             None if missing => Decision::Unknown(
                 self.wanted.0.values().flatten().next().cloned().unwrap_or_else(|| "".into()),
@@ -406,22 +411,23 @@ impl<'a> Filter<'a> for InterPodAffinity<'a> {
         }
         // Without affinity terms, only nodes in anti-affinity domains can be rejected.
         let domains = self.anti_affinity.0.keys().chain(self.existing_anti_affinity.0.keys());
-        placement.in_domains(domains.copied())
+        placement.nodes_in_domains(domains.copied())
     }
 
     fn telling_sets(&self, placement: &Placement<'_>) -> Option<Vec<NodeSet>> {
         let closed = [&self.anti_affinity.0, &self.existing_anti_affinity.0];
         let known = closed.iter().flat_map(|domains| domains.values()).all(Option::is_none);
-        let nodes = closed.iter().map(|domains| placement.in_domains(domains.keys().copied()));
+        let nodes =
+            closed.iter().map(|domains| placement.nodes_in_domains(domains.keys().copied()));
         (known && self.affinity.is_empty()).then(|| nodes.collect())
     }
 
     /// Requires a pod that matches all affinity terms in each term's domain, and no anti-affinity
     /// match in either direction.
     fn filter(&self, node: &NodeState<'a>) -> Decision {
-        first(
+        combine(
             [
-                self.satisfied(node),
+                self.check_affinity(node),
                 self.anti_affinity.refuse(node, "node(s) didn't match pod anti-affinity rules"),
                 self.existing_anti_affinity.refuse(node, EXISTING_ANTI_AFFINITY),
                 self.unread.clone().map_or(Decision::Fits, Decision::Unknown),
@@ -433,7 +439,7 @@ impl<'a> Filter<'a> for InterPodAffinity<'a> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{cluster, partial, said};
+    use super::super::testing::{cluster, filter_results, partial};
     use crate::cluster::kinds::Kind;
     use crate::cluster::snapshot::Scope;
 
@@ -521,7 +527,7 @@ mod tests {
             ),
         ] {
             assert_eq!(
-                said(&snapshot, &with("podAntiAffinity", &format!("{{{term}}}"))),
+                filter_results(&snapshot, &with("podAntiAffinity", &format!("{{{term}}}"))),
                 expected,
                 "{term}"
             );
@@ -572,7 +578,7 @@ mod tests {
             ),
         ] {
             assert_eq!(
-                said(&existing_anti_affinity(place, &term), incoming),
+                filter_results(&existing_anti_affinity(place, &term), incoming),
                 expected,
                 "{place} {term}"
             );
@@ -581,7 +587,10 @@ mod tests {
         let merged = "topologyKey: host, matchLabelKeys: [rev], labelSelector: {matchExpressions: \
             [{key: rev, operator: In, values: ['2']}]}";
         assert_eq!(
-            said(&existing_anti_affinity("d/1 @a", merged), "{metadata: {labels: {rev: '2'}}}")[0],
+            filter_results(
+                &existing_anti_affinity("d/1 @a", merged),
+                "{metadata: {labels: {rev: '2'}}}"
+            )[0],
             EXISTING
         );
     }
@@ -649,7 +658,7 @@ mod tests {
             ),
         ] {
             assert_eq!(
-                said(&there(pods), &with("podAffinity", &terms)),
+                filter_results(&there(pods), &with("podAffinity", &terms)),
                 expected,
                 "{pods} | {terms}"
             );
@@ -657,7 +666,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_not_read() {
+    fn unread_namespaces_or_pods_give_unknown() {
         let mut snapshot = partial(
             "node a\npod o/1 @a {metadata: {labels: {app: x}}}\npod d/1 @a {metadata: {labels: \
                 {app: y}}}",
@@ -675,20 +684,20 @@ mod tests {
             )
         };
         let labels = "? the labels of namespace o: namespaces were not read";
-        assert_eq!(said(&snapshot, &selected("podAntiAffinity", "x")), [labels]);
-        assert_eq!(said(&snapshot, &selected("podAntiAffinity", "z")), ["fits"]);
+        assert_eq!(filter_results(&snapshot, &selected("podAntiAffinity", "x")), [labels]);
+        assert_eq!(filter_results(&snapshot, &selected("podAntiAffinity", "z")), ["fits"]);
         // An empty selector matches every namespace, so its labels are not needed.
         let every = selected("podAntiAffinity", "x")
             .replace("namespaceSelector: {matchLabels: {team: t}}", "namespaceSelector: {}");
-        assert_eq!(said(&snapshot, &every), [ANTI]);
-        assert_eq!(said(&snapshot, &selected("podAffinity", "x")), [labels]);
-        assert_eq!(said(&snapshot, &selected("podAffinity", "z")), [AFFINITY]);
+        assert_eq!(filter_results(&snapshot, &every), [ANTI]);
+        assert_eq!(filter_results(&snapshot, &selected("podAffinity", "x")), [labels]);
+        assert_eq!(filter_results(&snapshot, &selected("podAffinity", "z")), [AFFINITY]);
         let both = with(
             "podAntiAffinity",
             "{topologyKey: host, namespaceSelector: {matchLabels: {team: t}}, labelSelector: {}}, \
                 {topologyKey: host, labelSelector: {matchLabels: {app: y}}}",
         );
-        assert_eq!(said(&snapshot, &both), [ANTI]);
+        assert_eq!(filter_results(&snapshot, &both), [ANTI]);
 
         // Outside the domain of a possible match, only a self-matching pod may fit.
         let mut snapshot = partial("node a\nnode b\npod o/1 @a {metadata: {labels: {app: x}}}");
@@ -696,8 +705,11 @@ mod tests {
             snapshot.objects.cover(kind, Scope::Cluster, Ok(()));
         }
         let wants = selected("podAffinity", "x");
-        assert_eq!(said(&snapshot, &wants), [labels, labels]);
-        assert_eq!(said(&snapshot, &wants.replacen("{app: x", "{app: w", 1)), [labels, AFFINITY]);
+        assert_eq!(filter_results(&snapshot, &wants), [labels, labels]);
+        assert_eq!(
+            filter_results(&snapshot, &wants.replacen("{app: x", "{app: w", 1)),
+            [labels, AFFINITY]
+        );
 
         // A pod that was not read might satisfy the term.
         let mut snapshot = partial("node a\npod d/1 @a {metadata: {labels: {app: y}}}");
@@ -709,9 +721,15 @@ mod tests {
                 &format!("{{topologyKey: host, labelSelector: {{matchLabels: {{app: {app}}}}}}}"),
             )
         };
-        assert_eq!(said(&snapshot, &wants("z")), ["? affinity between pods: pods were not read"]);
         assert_eq!(
-            said(&snapshot, &wants("z").replace("topologyKey: host", "topologyKey: none")),
+            filter_results(&snapshot, &wants("z")),
+            ["? affinity between pods: pods were not read"]
+        );
+        assert_eq!(
+            filter_results(
+                &snapshot,
+                &wants("z").replace("topologyKey: host", "topologyKey: none")
+            ),
             [AFFINITY]
         );
     }

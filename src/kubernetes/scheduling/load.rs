@@ -63,7 +63,7 @@ impl NodeState<'_> {
 }
 
 /// Number of nodes that the fast path of [`Placement::keeps_room_for`] tries.
-const LIKELY: usize = 8;
+const FAST_PATH_NODES: usize = 8;
 
 impl Placement<'_> {
     /// Returns whether each of these nodes has enough free capacity for the whole load. Returns
@@ -78,7 +78,7 @@ impl Placement<'_> {
                     .nodes_by_free_capacity(resource)
                     .iter()
                     .take_while(|(left, _)| !enough(*left))
-                    .all(|(_, node)| self.differing.contains(*node) || !nodes.contains(*node))
+                    .all(|(_, node)| self.changed_ids.contains(*node) || !nodes.contains(*node))
         })
     }
 
@@ -144,7 +144,11 @@ impl Placement<'_> {
         };
         let roomiest = self.nodes_by_free_capacity(None);
         if closed == 0
-            && roomiest.iter().rev().take(LIKELY).any(|(_, node)| there(*node) && has_room(*node))
+            && roomiest
+                .iter()
+                .rev()
+                .take(FAST_PATH_NODES)
+                .any(|(_, node)| there(*node) && has_room(*node))
         {
             return true;
         }
@@ -280,7 +284,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn who_keeps_room_cannot_be_kept_out(
+        fn keeps_room_for_is_sound_against_brute_force(
             nodes in prop::collection::vec([0..9_i64, 0..9_i64], 1..5),
             pod in [0..4_i64, 0..4_i64],
             others in prop::collection::vec([0..5_i64, 0..5_i64], 0..5),

@@ -52,7 +52,7 @@ use std::rc::Rc;
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Node, PodSpec, Taint, TopologySpreadConstraint, Volume};
 use crate::cluster::snapshot::{NotRead, Snapshot};
-use crate::kubernetes::versions::TOLERATIONS_COMPARE;
+use crate::kubernetes::versions::NUMERIC_TOLERATIONS;
 
 use self::dynamic_resources::DynamicResources;
 use self::inter_pod_affinity::{InterPodAffinity, anti_affinity};
@@ -87,7 +87,7 @@ pub enum Decision {
 }
 
 /// Returns the first rejection, or else the first unknown, or else `Fits`. Stops at a rejection.
-fn first(decisions: impl Iterator<Item = Decision>) -> Decision {
+fn combine(decisions: impl Iterator<Item = Decision>) -> Decision {
     let mut result = Decision::Fits;
     for decision in decisions {
         match (&decision, &result) {
@@ -147,11 +147,11 @@ pub fn suits(snapshot: &Snapshot, node: &Node, choice: &NodeChoice) -> Decision 
     let state = NodeState::new(&node);
     let filters: [&dyn Fn() -> Decision; _] = [
         &|| node_name::filter(&state, choice),
-        &|| taint_toleration::filter(&state, choice, TOLERATIONS_COMPARE.holds(snapshot)),
+        &|| taint_toleration::filter(&state, choice, NUMERIC_TOLERATIONS.holds(snapshot)),
         &|| node_affinity::filter(&state, choice),
         &|| declared_features::filter(&state, choice),
     ];
-    first(filters.iter().map(|filter| filter()))
+    combine(filters.iter().map(|filter| filter()))
 }
 
 /// Returns the permanent taint that keeps such a pod off the node.
@@ -159,13 +159,13 @@ pub fn repelling(snapshot: &Snapshot, node: &Node, choice: &NodeChoice) -> Optio
     let node = lasting(node);
     let state = NodeState::new(&node);
     let (tolerance, taint) =
-        taint_toleration::least_tolerated(&state, choice, TOLERATIONS_COMPARE.holds(snapshot))?;
+        taint_toleration::least_tolerated(&state, choice, NUMERIC_TOLERATIONS.holds(snapshot))?;
     let refuses = tolerance == Tolerance::No && node_name::filter(&state, choice) == Decision::Fits;
     refuses.then(|| taint.clone())
 }
 
 /// Maximum number of entries in a cache that is keyed by pod requirements.
-const KEPT: usize = 4096;
+const MAX_CACHE_ENTRIES: usize = 4096;
 
 /// A pod's requests by resource name.
 type Requests = BTreeMap<String, Option<i128>>;
@@ -194,7 +194,7 @@ pub fn decide_all(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Decisio
 
 /// Like [`decide_all`], for a [`Prepared`] pod.
 pub fn decide_all_of(placement: &Placement<'_>, pod: &Prepared<'_>) -> Decisions {
-    match decided_by_others(pod.incoming.spec) {
+    match external_scheduler_decision(pod.incoming.spec) {
         Some(of_all) => Decisions::from([(of_all, NodeSet::first_of(placement.size()))]),
         None => match Filters::new(placement, pod) {
             Ok(filters) => filters.on_all(true),
@@ -205,26 +205,26 @@ pub fn decide_all_of(placement: &Placement<'_>, pod: &Prepared<'_>) -> Decisions
 
 /// Like [`decide_all`], but cached, and returns only the nodes that fit or may fit.
 pub fn taking(placement: &Placement<'_>, pod: &Prepared<'_>) -> Rc<Decisions> {
-    pod.said_of(placement, || match decided_by_others(pod.incoming.spec) {
+    pod.cached_decisions(placement, || match external_scheduler_decision(pod.incoming.spec) {
         Some(of_all) => Decisions::from([(of_all, NodeSet::first_of(placement.size()))]),
-        None => passing(placement, pod),
+        None => passing_nodes(placement, pod),
     })
 }
 
 /// Returns the nodes that pass or may pass the default filters, regardless of the pod's scheduler.
 /// This shares its cache with [`taking`], so call only one of the two for a given pod.
 pub fn fitting(placement: &Placement<'_>, pod: &Prepared<'_>) -> Rc<Decisions> {
-    pod.said_of(placement, || passing(placement, pod))
+    pod.cached_decisions(placement, || passing_nodes(placement, pod))
 }
 
-fn passing(placement: &Placement<'_>, pod: &Prepared<'_>) -> Decisions {
+fn passing_nodes(placement: &Placement<'_>, pod: &Prepared<'_>) -> Decisions {
     Filters::new(placement, pod).map_or_else(|_| Decisions::new(), |filters| filters.on_all(false))
 }
 
 /// Returns whether only node-local filters apply, so that volumes and pods on other nodes do not
 /// affect this pod.
 pub fn nodes_decide_alone(placement: &Placement<'_>, pod: &Prepared<'_>) -> bool {
-    decided_by_others(pod.incoming.spec).is_none()
+    external_scheduler_decision(pod.incoming.spec).is_none()
         && Filters::new(placement, pod).is_ok_and(|filters| filters.concerned().is_empty())
 }
 
@@ -246,36 +246,36 @@ pub fn finds_place(placement: &Placement<'_>, incoming: &Incoming<'_>, or_may: b
         Decision::Unknown(_) => or_may,
         Decision::Refused(_) => false,
     };
-    if let Some(of_all) = decided_by_others(incoming.spec) {
+    if let Some(of_all) = external_scheduler_decision(incoming.spec) {
         return placement.size() > 0 && takes(&of_all);
     }
     let pod = Prepared::new(incoming);
     let Ok(filters) = Filters::new(placement, &pod) else {
         return false;
     };
-    let first = filters.alone_at_first();
+    let first = filters.initial_node_local_results();
     let open = first.iter().filter(|(alone, _)| takes(alone)).flat_map(|(alone, nodes)| {
-        let unchanged = nodes.iter().filter(move |node| !placement.differing.contains(*node));
+        let unchanged = nodes.iter().filter(move |node| !placement.changed_ids.contains(*node));
         unchanged.map(move |node| (alone.clone(), node))
     });
     let changed = placement.changed.iter().map(|(node, state)| (filters.alone(state), *node));
-    open.chain(changed).any(|(alone, node)| takes(&filters.with_others(alone, node)))
+    open.chain(changed).any(|(alone, node)| takes(&filters.with_cross_node_filters(alone, node)))
 }
 
 /// Like [`decide_all`], for a single node.
 pub fn decide_on(placement: &Placement<'_>, incoming: &Incoming<'_>, node: NodeId) -> Decision {
-    if let Some(of_all) = decided_by_others(incoming.spec) {
+    if let Some(of_all) = external_scheduler_decision(incoming.spec) {
         return of_all;
     }
     match Filters::new(placement, &Prepared::new(incoming)) {
-        Ok(filters) => filters.with_others(filters.alone(placement.node(node)), node),
+        Ok(filters) => filters.with_cross_node_filters(filters.alone(placement.node(node)), node),
         Err(of_all) => of_all,
     }
 }
 
 /// Returns an unknown decision for all nodes if the pod is gang-scheduled or uses another
 /// scheduler.
-fn decided_by_others(spec: &PodSpec) -> Option<Decision> {
+fn external_scheduler_decision(spec: &PodSpec) -> Option<Decision> {
     if let Some(scheduler) = other_scheduler(spec) {
         return Some(Decision::Unknown(format!("what scheduler {scheduler} decides").into()));
     }
@@ -306,7 +306,7 @@ struct Filters<'f, 'a> {
     /// The PreFilter result, which applies to every node.
     before: Decision,
     /// The unknown decision to use if Nodes were not read, and are known only by name from pods.
-    names_alone: Option<Decision>,
+    nodes_unread: Option<Decision>,
     /// Cross-node filters, each with the nodes that it affects.
     others: Vec<(NodeSet, Box<dyn Filter<'a> + 'f>)>,
 }
@@ -317,7 +317,7 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
         let incoming = &pod.incoming;
         let volumes = PodVolumes::new(placement, incoming);
         let resources = DynamicResources::new(placement, incoming);
-        let before = first([resources.before(), volumes.before()].into_iter());
+        let before = combine([resources.before(), volumes.before()].into_iter());
         if let Decision::Refused(_) = before {
             return Err(before);
         }
@@ -339,15 +339,15 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
             before,
             // These filters need node labels, which are unavailable if Nodes were not read.
             others: if unread.is_none() { others.collect() } else { Vec::new() },
-            names_alone: unread.map(|unread| Decision::Unknown(Undecided::without(unread))),
+            nodes_unread: unread.map(|unread| Decision::Unknown(Undecided::without(unread))),
         })
     }
 
     /// Combines a node's node-local result with PreFilter and the cross-node filters.
-    fn with_others(&self, alone: Decision, node: NodeId) -> Decision {
+    fn with_cross_node_filters(&self, alone: Decision, node: NodeId) -> Decision {
         let others = self.others.iter().filter(|(concerned, _)| concerned.contains(node));
         let others = others.map(|(_, filter)| filter.filter(self.placement.node(node)));
-        first([self.before.clone(), alone].into_iter().chain(others))
+        combine([self.before.clone(), alone].into_iter().chain(others))
     }
 
     /// Returns the nodes whose decision may differ from their node-local result.
@@ -363,13 +363,13 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
     /// Runs the node-local filters, which read only the node and its pods.
     fn alone(&self, node: &NodeState<'_>) -> Decision {
         let choice = &self.pod.choice;
-        if let Some(unread) = &self.names_alone {
+        if let Some(unread) = &self.nodes_unread {
             let by_pods = [
                 node_unschedulable::filter(node, choice),
                 node_name::filter(node, choice),
                 node_ports::filter(node, &self.pod.ports),
             ];
-            return first(by_pods.into_iter().chain([unread.clone()]));
+            return combine(by_pods.into_iter().chain([unread.clone()]));
         }
         let filters: [&dyn Fn() -> Decision; _] = [
             &|| node_unschedulable::filter(node, choice),
@@ -396,12 +396,12 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
                 },
             },
         ];
-        first(filters.iter().map(|filter| filter()))
+        combine(filters.iter().map(|filter| filter()))
     }
 
     /// Returns the node-local results for the initial placement. They are cached per pod, and
     /// shared between pods with the same requirements.
-    fn alone_at_first(&self) -> Rc<Decisions> {
+    fn initial_node_local_results(&self) -> Rc<Decisions> {
         let first = &self.placement.first;
         let known =
             self.pod.alone.at_first.get().filter(|(origin, _)| Rc::ptr_eq(origin, &first.origin));
@@ -416,7 +416,7 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
             Rc::new(decisions)
         };
         let ask_again = |(seen, mut known): (usize, Rc<Decisions>)| {
-            for node in first.renewed_since(seen).iter() {
+            for node in first.changed_since_generation(seen).iter() {
                 prepared::put(Rc::make_mut(&mut known), node, self.alone(&first.nodes[node]));
             }
             known
@@ -429,10 +429,10 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
                 let read = (self.pod.choice.clone(), requests.collect::<Requests>());
                 let mut known = first.decisions.borrow_mut();
                 let decisions = known.remove(&read).map_or_else(ask, ask_again);
-                if known.len() >= KEPT {
+                if known.len() >= MAX_CACHE_ENTRIES {
                     known.clear();
                 }
-                known.insert(read, (first.renewed.len(), decisions.clone()));
+                known.insert(read, (first.generations.len(), decisions.clone()));
                 decisions
             }
             false => ask(),
@@ -443,7 +443,7 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
 
     /// Returns the node-local results for the current placement.
     fn alone_on_all(&self) -> Decisions {
-        let mut decisions = (*self.alone_at_first()).clone();
+        let mut decisions = (*self.initial_node_local_results()).clone();
         for (index, node) in &self.placement.changed {
             prepared::put(&mut decisions, *index, self.alone(node));
         }
@@ -454,9 +454,9 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
     fn on_all(&self, refusals: bool) -> Decisions {
         let alone = match refusals {
             true => self.alone_on_all(),
-            false => {
-                self.pod.latest(self.placement, &self.alone_at_first(), |node| self.alone(node))
-            }
+            false => self.pod.latest(self.placement, &self.initial_node_local_results(), |node| {
+                self.alone(node)
+            }),
         };
         let concerned = self.concerned();
         if concerned.is_empty() {
@@ -474,7 +474,7 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
             }
 
             while let Some(node) = open.iter().next() {
-                let decision = self.with_others(alone.clone(), node);
+                let decision = self.with_cross_node_filters(alone.clone(), node);
                 let alike = match &telling {
                     Some(sets) => {
                         sets.iter().fold(open.clone(), |alike, set| alike.as_in(node, set))
@@ -504,7 +504,7 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
 
 #[cfg(test)]
 mod tests {
-    use super::testing::{cluster, incoming, partial, pod, said, said_of};
+    use super::testing::{cluster, filter_results, filter_results_on, incoming, partial, pod};
     use super::*;
     use crate::cluster::kinds::Kind;
     use crate::cluster::snapshot::{Reason, Scope};
@@ -545,11 +545,10 @@ mod tests {
     }
 
     /// Generates a pod with a random label, hard spread constraints and required affinity terms.
-    fn any_pod(chance: &mut fastrand::Rng) -> String {
-        let app = chance.char('a'..='b');
-        let [spread, apart, near] = [2, 1, chance.usize(..4) / 3].map(|most| {
-            Vec::from_iter((0..chance.usize(..=most)).map(|_| any_term(chance))).join(", ")
-        });
+    fn any_pod(rng: &mut fastrand::Rng) -> String {
+        let app = rng.char('a'..='b');
+        let [spread, apart, near] = [2, 1, rng.usize(..4) / 3]
+            .map(|most| Vec::from_iter((0..rng.usize(..=most)).map(|_| any_term(rng))).join(", "));
         let required = "requiredDuringSchedulingIgnoredDuringExecution";
         format!(
             "{{metadata: {{labels: {{app: {app}}}}}, spec: {{topologySpreadConstraints: [{spread}], \
@@ -559,9 +558,9 @@ mod tests {
     }
 
     /// Generates YAML that parses both as a spread constraint and as an affinity term.
-    fn any_term(chance: &mut fastrand::Rng) -> String {
-        let (key, app) = (["host", "zone"][chance.usize(..2)], chance.char('a'..='b'));
-        let unknown = ["", ", namespaceSelector: {matchLabels: {a: b}}"][chance.usize(..6) / 5];
+    fn any_term(rng: &mut fastrand::Rng) -> String {
+        let (key, app) = (["host", "zone"][rng.usize(..2)], rng.char('a'..='b'));
+        let unknown = ["", ", namespaceSelector: {matchLabels: {a: b}}"][rng.usize(..6) / 5];
         format!(
             "{{topologyKey: {key}, labelSelector: {{matchLabels: {{app: {app}}}}}, maxSkew: 1, \
                 whenUnsatisfiable: DoNotSchedule{unknown}}}"
@@ -569,16 +568,16 @@ mod tests {
     }
 
     #[test]
-    fn nodes_that_are_decided_together_get_what_each_would_get_alone() {
+    fn batched_decisions_match_per_node_decisions() {
         for seed in 0..500 {
-            let chance = &mut fastrand::Rng::with_seed(seed);
+            let rng = &mut fastrand::Rng::with_seed(seed);
             let mut text = String::new();
             for index in 0..7 {
-                let zone = ["", "zone: p", "zone: q", "zone: r"][chance.usize(..4)];
+                let zone = ["", "zone: p", "zone: q", "zone: r"][rng.usize(..4)];
                 text += &format!("node n{index} {{metadata: {{labels: {{{zone}}}}}}}\n");
-                text += &format!("pod d/p{index} @n{} {}\n", chance.usize(..7), any_pod(chance));
+                text += &format!("pod d/p{index} @n{} {}\n", rng.usize(..7), any_pod(rng));
             }
-            let (snapshot, pod) = (cluster(&text), pod(&any_pod(chance)));
+            let (snapshot, pod) = (cluster(&text), pod(&any_pod(rng)));
             let (placement, incoming) = (Placement::new(&snapshot), incoming(&pod));
             let alone = placement.ids().map(|node| decide_on(&placement, &incoming, node));
             assert_eq!(decide(&placement, &incoming), Vec::from_iter(alone), "seed {seed}");
@@ -586,13 +585,19 @@ mod tests {
     }
 
     #[test]
-    fn the_placement_changes_without_the_one_it_was_cloned_from() {
+    fn changing_a_clone_leaves_the_original_unchanged() {
         let snapshot = cluster(CLUSTER);
         let before = Placement::new(&snapshot);
         let mut after = before.clone();
-        assert_eq!(said_of(&before, LARGE), ["Insufficient cpu", "node(s) were unschedulable"]);
+        assert_eq!(
+            filter_results_on(&before, LARGE),
+            ["Insufficient cpu", "node(s) were unschedulable"]
+        );
         assert!(after.terminate(0.into(), "d", "one"));
-        assert_eq!(said_of(&after, LARGE), ["Insufficient cpu", "node(s) were unschedulable"]);
+        assert_eq!(
+            filter_results_on(&after, LARGE),
+            ["Insufficient cpu", "node(s) were unschedulable"]
+        );
         assert_eq!(after.remove(0.into(), "d", "one").map(|pod| pod.terminating), Some(true));
         assert!(
             after.remove(0.into(), "d", "one").is_none()
@@ -600,7 +605,7 @@ mod tests {
                 && !after.terminate(9.into(), "d", "one")
         );
         after.uncordon(1.into());
-        assert_eq!(said_of(&after, LARGE), ["fits", "fits"]);
+        assert_eq!(filter_results_on(&after, LARGE), ["fits", "fits"]);
         after.cordon(0.into());
         let small = pod(SMALL);
         let Incoming { namespace, labels, spec } = incoming(&small);
@@ -608,26 +613,35 @@ mod tests {
             after
                 .bind(1.into(), Occupant { namespace, name: "", labels, spec, terminating: false });
         }
-        assert_eq!(said_of(&after, LARGE), ["node(s) were unschedulable", "Insufficient cpu"]);
-        assert_eq!(said_of(&after, SMALL), ["node(s) were unschedulable", "fits"]);
+        assert_eq!(
+            filter_results_on(&after, LARGE),
+            ["node(s) were unschedulable", "Insufficient cpu"]
+        );
+        assert_eq!(filter_results_on(&after, SMALL), ["node(s) were unschedulable", "fits"]);
         assert_eq!(after.node(1.into()).requested("cpu"), Some(3000));
         after.remove(1.into(), "d", "");
         assert_eq!(after.node(1.into()).requested("cpu"), Some(2000));
-        assert_eq!(said_of(&before, LARGE), ["Insufficient cpu", "node(s) were unschedulable"]);
+        assert_eq!(
+            filter_results_on(&before, LARGE),
+            ["Insufficient cpu", "node(s) were unschedulable"]
+        );
         assert_eq!((before.index("b"), before.index("c")), (Some(1.into()), None));
     }
 
     #[test]
-    fn a_refusal_beats_what_is_unknown_and_the_first_one_gives_the_words() {
+    fn first_rejection_overrides_unknown_and_gives_the_message() {
         let snapshot = cluster(CLUSTER);
         let claim = "{spec: {resourceClaims: [{name: r}], nodeSelector: {host: a}, containers: \
             [{name: c, resources: {requests: {cpu: 2}}}]}}";
-        assert_eq!(said(&snapshot, claim), ["Insufficient cpu", "node(s) were unschedulable"]);
+        assert_eq!(
+            filter_results(&snapshot, claim),
+            ["Insufficient cpu", "node(s) were unschedulable"]
+        );
         // A PreFilter rejection applies to every node.
         let claim = claim.replace("{name: r}", "{name: r, resourceClaimName: x}");
-        assert_eq!(said(&snapshot, &claim), ["could not find ResourceClaim \"d/x\""; 2]);
+        assert_eq!(filter_results(&snapshot, &claim), ["could not find ResourceClaim \"d/x\""; 2]);
         assert_eq!(
-            said(
+            filter_results(
                 &snapshot,
                 "{spec: {nodeSelector: {host: c}, containers: [{name: c, resources: {requests: \
                     {cpu: 2}}}]}}"
@@ -635,31 +649,31 @@ mod tests {
             "node(s) didn't match Pod's node affinity/selector"
         );
         assert_eq!(
-            said(&snapshot, "{spec: {nodeName: b, schedulerName: default-scheduler}}"),
+            filter_results(&snapshot, "{spec: {nodeName: b, schedulerName: default-scheduler}}"),
             ["node(s) didn't match the requested node name", "node(s) were unschedulable"]
         );
     }
 
     #[test]
-    fn another_scheduler_is_not_ours_to_know() {
+    fn custom_scheduler_gives_unknown() {
         assert_eq!(
-            said(&cluster(CLUSTER), "{spec: {schedulerName: volcano}}"),
+            filter_results(&cluster(CLUSTER), "{spec: {schedulerName: volcano}}"),
             ["? what scheduler volcano decides"; 2]
         );
     }
 
     #[test]
-    fn a_group_of_pods_is_placed_as_a_whole() {
+    fn gang_scheduled_pods_give_unknown() {
         for group in ["schedulingGroup: {podGroupName: g}", "workloadRef: {name: w, podGroup: g}"] {
             assert_eq!(
-                said(&cluster(CLUSTER), &format!("{{spec: {{{group}}}}}")),
+                filter_results(&cluster(CLUSTER), &format!("{{spec: {{{group}}}}}")),
                 ["? when the scheduler places its group of pods"; 2]
             );
         }
     }
 
     #[test]
-    fn most_volumes_are_everywhere() {
+    fn most_volume_types_fit_any_node() {
         for kind in [
             "hostPath: {path: /}",
             "emptyDir: {}",
@@ -669,7 +683,7 @@ mod tests {
             "azureDisk: {diskURI: x}",
         ] {
             let pod = format!("{{spec: {{volumes: [{{name: v, {kind}}}]}}}}");
-            assert_eq!(said(&cluster("node a"), &pod), ["fits"], "{kind}");
+            assert_eq!(filter_results(&cluster("node a"), &pod), ["fits"], "{kind}");
         }
     }
 
@@ -679,9 +693,12 @@ mod tests {
         let mut snapshot = partial(CLUSTER);
         snapshot.objects.cover(Kind::Node, Scope::Cluster, Ok(()));
         snapshot.objects.cover(Kind::Pod, Scope::Cluster, Err(refused));
-        assert_eq!(said(&snapshot, LARGE), ["Insufficient cpu", "node(s) were unschedulable"]);
         assert_eq!(
-            said(&snapshot, SMALL),
+            filter_results(&snapshot, LARGE),
+            ["Insufficient cpu", "node(s) were unschedulable"]
+        );
+        assert_eq!(
+            filter_results(&snapshot, SMALL),
             [
                 "? what the pods on node a leave: not allowed to list pods on node a",
                 "node(s) were unschedulable"
@@ -689,7 +706,7 @@ mod tests {
         );
         snapshot.objects.cover(Kind::Pod, Scope::Node("a".to_owned()), Ok(()));
         assert_eq!(
-            said(&snapshot, SMALL),
+            filter_results(&snapshot, SMALL),
             ["? affinity between pods: not allowed to list pods", "node(s) were unschedulable"]
         );
     }

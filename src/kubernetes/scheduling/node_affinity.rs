@@ -16,7 +16,7 @@ pub(super) fn filter(node: &NodeState<'_>, choice: &NodeChoice) -> Decision {
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{cluster, said};
+    use super::super::testing::{cluster, filter_results};
 
     #[test]
     fn selector_and_affinity_are_anded() {
@@ -45,7 +45,11 @@ mod tests {
             let expected = fits.map(|fits| {
                 if fits { "fits" } else { "node(s) didn't match Pod's node affinity/selector" }
             });
-            assert_eq!(said(&snapshot, &format!("{{spec: {{{spec}}}}}")), expected, "{spec}");
+            assert_eq!(
+                filter_results(&snapshot, &format!("{{spec: {{{spec}}}}}")),
+                expected,
+                "{spec}"
+            );
         }
     }
 }

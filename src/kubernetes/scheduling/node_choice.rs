@@ -3,7 +3,7 @@
 use super::declared_features;
 use crate::cluster::objects::{Node, NodeSelector, PodSpec, StringMap, Toleration};
 use crate::cluster::shared::Shared;
-use crate::kubernetes::selectors::{all_equal, matches_node};
+use crate::kubernetes::selectors::{contains_labels, matches_node};
 
 /// A pod's node name, node selector, required node affinity and tolerations. The filters that check
 /// a node's own properties see only this, so their results can be cached with it as the key.
@@ -35,7 +35,7 @@ impl NodeChoice {
     /// GetRequiredNodeAffinity).
     pub(super) fn matches(&self, node: &Node) -> bool {
         let required = self.affinity.as_ref();
-        all_equal(&self.labels, &node.metadata.labels)
+        contains_labels(&self.labels, &node.metadata.labels)
             && required.is_none_or(|selector| matches_node(selector, node))
     }
 }

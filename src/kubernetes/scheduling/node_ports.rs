@@ -63,7 +63,7 @@ pub(super) fn filter(node: &NodeState<'_>, wanted: &[HostPort<'_>]) -> Decision 
 mod tests {
     use proptest::prelude::*;
 
-    use super::super::testing::{cluster, said};
+    use super::super::testing::{cluster, filter_results};
     use super::*;
 
     #[test]
@@ -131,7 +131,7 @@ mod tests {
                 "node(s) didn't have free ports for the requested pod ports"
             };
             assert_eq!(
-                said(&held(&there), &format!("{{spec: {{{wanted}}}}}")),
+                filter_results(&held(&there), &format!("{{spec: {{{wanted}}}}}")),
                 [expected],
                 "{there} | {wanted}"
             );

@@ -112,7 +112,7 @@ pub struct Nodes<'s> {
 
 impl Nodes<'_> {
     /// Advances to the next word. Returns false at the end.
-    fn turn(&mut self) -> bool {
+    fn next_word(&mut self) -> bool {
         self.index += 1;
         self.word = self.words.get(self.index).copied().unwrap_or(0);
         self.index < self.words.len()
@@ -124,7 +124,7 @@ impl Iterator for Nodes<'_> {
 
     fn next(&mut self) -> Option<NodeId> {
         while self.word == 0 {
-            if !self.turn() {
+            if !self.next_word() {
                 return None;
             }
         }
@@ -137,7 +137,7 @@ impl Iterator for Nodes<'_> {
     fn nth(&mut self, mut count: usize) -> Option<NodeId> {
         while count >= self.word.count_ones() as usize {
             count -= self.word.count_ones() as usize;
-            if !self.turn() {
+            if !self.next_word() {
                 return None;
             }
         }
@@ -165,7 +165,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_a_set_of_numbers() {
+    fn behaves_like_a_btree_set() {
         let sets = [vec![], vec![0], vec![63, 64], vec![0, 1, 200], vec![200], (0..130).collect()];
         let sets = sets.map(|set| Vec::from_iter(set.into_iter().map(NodeId::from)));
         for one in &sets {

@@ -56,12 +56,12 @@ impl<'a> Incoming<'a> {
 
 /// The resources and host ports that a pod uses on its node, computed once per pod.
 #[derive(Debug)]
-pub(super) struct Claims<'a> {
+pub(super) struct PodUsage<'a> {
     pub(super) requests: Amounts<'a>,
     pub(super) ports: Vec<HostPort<'a>>,
 }
 
-impl<'a> Claims<'a> {
+impl<'a> PodUsage<'a> {
     pub(super) fn new(spec: &'a PodSpec, status: Option<&'a PodStatus>) -> Self {
         Self {
             requests: resources_fit::pod_requests(spec, status),
@@ -72,17 +72,18 @@ impl<'a> Claims<'a> {
 
 /// Cache key made of the addresses of the shared spec and status data that determine a pod's usage.
 /// Pods with the same key use the same resources.
-pub(super) type Ground = (*const PodSpec, [*const Vec<ContainerStatus>; 2], *const Vec<Condition>);
+pub(super) type UsageKey =
+    (*const PodSpec, [*const Vec<ContainerStatus>; 2], *const Vec<Condition>);
 
 /// Cache of parsed pod usage and node allocatable, shared between identical objects.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Known<'a> {
-    pub(super) claims: HashMap<Ground, Rc<Claims<'a>>>,
+pub(super) struct UsageCache<'a> {
+    pub(super) claims: HashMap<UsageKey, Rc<PodUsage<'a>>>,
     pub(super) allocatable: HashMap<*const ResourceList, Rc<Amounts<'a>>>,
 }
 
-impl<'a> Known<'a> {
-    pub(super) fn claims(&mut self, pod: &'a Pod) -> Rc<Claims<'a>> {
+impl<'a> UsageCache<'a> {
+    pub(super) fn claims(&mut self, pod: &'a Pod) -> Rc<PodUsage<'a>> {
         let status = &pod.status;
         let statuses = [&status.container_statuses, &status.init_container_statuses];
         let ground = (
@@ -90,7 +91,7 @@ impl<'a> Known<'a> {
             statuses.map(|statuses| &raw const **statuses),
             &raw const *status.conditions,
         );
-        let claims = || Rc::new(Claims::new(&pod.spec, Some(status)));
+        let claims = || Rc::new(PodUsage::new(&pod.spec, Some(status)));
         self.claims.entry(ground).or_insert_with(claims).clone()
     }
 
@@ -109,7 +110,7 @@ impl<'a> Known<'a> {
         let mut state = self.node(node);
         state.read.reserve_exact(pods().count());
         pods().for_each(|pod| state.add_pod(pod, self.claims(pod)));
-        state.weigh();
+        state.update_score_inputs();
         state
     }
 }
@@ -120,9 +121,9 @@ pub struct NodeState<'a> {
     pub(super) node: &'a Node,
     pub(super) cordoned: bool,
     /// Pods that the snapshot has on this node, with their usage.
-    pub(super) read: Vec<(&'a Pod, Rc<Claims<'a>>)>,
+    pub(super) read: Vec<(&'a Pod, Rc<PodUsage<'a>>)>,
     /// Pods that were bound or modified since.
-    pub(super) newer: Vec<(Occupant<'a>, Rc<Claims<'a>>)>,
+    pub(super) newer: Vec<(Occupant<'a>, Rc<PodUsage<'a>>)>,
     pub(super) allocatable: Rc<Amounts<'a>>,
     pub(super) requested: Amounts<'a>,
     /// Requested and allocatable amounts of each scored resource.
@@ -154,7 +155,7 @@ impl<'a> NodeState<'a> {
     }
 
     /// Recomputes the scoring inputs. Must be called after the node's pods change.
-    pub(super) fn weigh(&mut self) {
+    pub(super) fn update_score_inputs(&mut self) {
         self.scored = scores::RESOURCES.map(|resource| self.usage(resource));
     }
 
@@ -183,7 +184,7 @@ impl<'a> NodeState<'a> {
     }
 
     /// Returns the usage of each pod on the node.
-    pub(super) fn claims(&self) -> impl Iterator<Item = &Claims<'a>> {
+    pub(super) fn claims(&self) -> impl Iterator<Item = &PodUsage<'a>> {
         let newer = self.newer.iter().map(|(_, claims)| &**claims);
         self.read.iter().map(|(_, claims)| &**claims).chain(newer)
     }
@@ -225,12 +226,12 @@ impl<'a> NodeState<'a> {
     }
 
     pub(super) fn add_with(&mut self, occupant: Occupant<'a>, requests: Amounts<'a>) {
-        let claims = Rc::new(Claims { requests, ports: node_ports::declared(occupant.spec) });
+        let claims = Rc::new(PodUsage { requests, ports: node_ports::declared(occupant.spec) });
         resources_fit::add(&mut self.requested, &claims.requests);
         self.put(occupant, claims);
     }
 
-    fn put(&mut self, occupant: Occupant<'a>, claims: Rc<Claims<'a>>) {
+    fn put(&mut self, occupant: Occupant<'a>, claims: Rc<PodUsage<'a>>) {
         self.newer.push((occupant, claims));
         if !anti_affinity(occupant.spec).is_empty() {
             self.newer_with_anti_affinity.push(occupant);
@@ -238,20 +239,20 @@ impl<'a> NodeState<'a> {
     }
 
     /// Adds a snapshot pod with its precomputed usage.
-    pub(super) fn add_pod(&mut self, pod: &'a Pod, claims: Rc<Claims<'a>>) {
+    pub(super) fn add_pod(&mut self, pod: &'a Pod, claims: Rc<PodUsage<'a>>) {
         resources_fit::add(&mut self.requested, &claims.requests);
         self.has_anti_affinity |= !anti_affinity(&pod.spec).is_empty();
         self.read.push((pod, claims));
     }
 
     /// Adds pods from a later snapshot to the node's snapshot pods.
-    pub(super) fn join(&mut self, pods: Vec<&'a Pod>, known: &mut Known<'a>) {
+    pub(super) fn join(&mut self, pods: Vec<&'a Pod>, known: &mut UsageCache<'a>) {
         for pod in pods.into_iter().filter(|pod| !pod.finished()) {
             let claims = known.claims(pod);
             resources_fit::add(&mut self.requested, &claims.requests);
             self.read.push((pod, claims));
         }
-        self.weigh();
+        self.update_score_inputs();
     }
 
     /// Removes a pod and returns it, or `None` if it was not on the node.
@@ -270,7 +271,7 @@ impl<'a> NodeState<'a> {
         &mut self,
         namespace: &str,
         name: &str,
-    ) -> Option<(Occupant<'a>, Rc<Claims<'a>>)> {
+    ) -> Option<(Occupant<'a>, Rc<PodUsage<'a>>)> {
         let read =
             |(pod, _): &(&Pod, _)| pod.metadata.name == name && pod.metadata.namespace == namespace;
         if let Some(index) = self.read.iter().position(read) {

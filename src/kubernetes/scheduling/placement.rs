@@ -14,20 +14,20 @@ use foldhash::{HashMap, HashSet};
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Condition, LabelSelector, Node, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
-use crate::kubernetes::by_label::ByLabel;
+use crate::kubernetes::by_label::LabelIndex;
 use crate::kubernetes::selectors::matches;
-use crate::kubernetes::versions::{TOLERATIONS_COMPARE, Version};
+use crate::kubernetes::versions::{NUMERIC_TOLERATIONS, Version};
 
 use super::inter_pod_affinity::{AntiAffinityIndex, anti_affinity};
 use super::load::{Load, NodesByFreeCapacity};
 use super::node_choice::NodeChoice;
-use super::node_state::{Claims, Known, NodeState, Occupant};
-use super::topology_spread::Eligibility;
-use super::{Decisions, KEPT, NodeSet, Requests, scores};
+use super::node_state::{NodeState, Occupant, PodUsage, UsageCache};
+use super::topology_spread::EligibilityCache;
+use super::{Decisions, MAX_CACHE_ENTRIES, NodeSet, Requests, scores};
 
 /// The initial node states and the indexes derived from them, shared by all clones of a placement.
 #[derive(Clone, Debug)]
-pub(super) struct First<'a> {
+pub(super) struct InitialState<'a> {
     pub(super) nodes: Vec<NodeState<'a>>,
     /// Node IDs by name.
     pub(super) by_name: HashMap<&'a str, NodeId>,
@@ -37,7 +37,7 @@ pub(super) struct First<'a> {
     /// For each label key, the nodes with each value.
     pub(super) domains: RefCell<HashMap<String, Rc<HashMap<String, NodeSet>>>>,
     /// For each label key, the domain number of each node.
-    pub(super) numbered: RefCell<HashMap<String, Rc<scores::Domains>>>,
+    pub(super) domain_numbers: RefCell<HashMap<String, Rc<scores::Domains>>>,
     /// Nodes that are Ready.
     pub(super) ready: NodeSet,
     /// Names of nodes whose kubelet is unreachable.
@@ -49,39 +49,39 @@ pub(super) struct First<'a> {
     /// Nodes that are being deleted.
     pub(super) deleted: NodeSet,
     /// Nodes with a `PreferNoSchedule` taint.
-    pub(super) unwanted: NodeSet,
+    pub(super) prefer_no_schedule: NodeSet,
     /// For each CSI driver, the nodes on which it is registered.
     pub(super) drivers: OnceCell<HashMap<String, NodeSet>>,
-    pub(super) decisions: RefCell<KnownDecisions>,
+    pub(super) decisions: RefCell<DecisionCache>,
     /// The nodes changed by each call to [`Placement::follow`]. Its length is the generation.
-    pub(super) renewed: Vec<NodeSet>,
-    pub(super) known: Known<'a>,
+    pub(super) generations: Vec<NodeSet>,
+    pub(super) known: UsageCache<'a>,
     pub(super) nodes_by_free_capacity: RefCell<NodesByFreeCapacity>,
     /// Whether the nodes start with the snapshot's pods, rather than empty.
     pub(super) occupied: bool,
-    pub(super) read: RefCell<HashMap<String, ReadPods>>,
+    pub(super) read: RefCell<HashMap<String, NamespacePods>>,
     /// Each node's resource score by pod requests, with the generation at which it was computed.
-    rooms: RefCell<KnownRooms>,
-    pub(super) eligibility: RefCell<Eligibility>,
+    resource_scores: RefCell<ResourceScoreCache>,
+    pub(super) eligibility: RefCell<EligibilityCache>,
     pub(super) history: RefCell<History>,
 }
 
 /// Node-local filter results by pod requirements, with the generation at which they were computed.
-type KnownDecisions = HashMap<(NodeChoice, Requests), (usize, Rc<Decisions>)>;
+type DecisionCache = HashMap<(NodeChoice, Requests), (usize, Rc<Decisions>)>;
 
-type KnownRooms = HashMap<[i64; 2], (usize, Rc<Vec<i16>>)>;
+type ResourceScoreCache = HashMap<[i64; 2], (usize, Rc<Vec<i16>>)>;
 
 /// Index of one namespace's pods in the snapshot.
 #[derive(Clone, Debug)]
-pub(super) struct ReadPods {
+pub(super) struct NamespacePods {
     /// Snapshot index of the namespace's first pod.
     pub(super) first: usize,
-    by_label: ByLabel,
+    by_label: LabelIndex,
     /// Each pod's node, or `None` if it is unscheduled, finished or terminating.
     pub(super) nodes: Vec<Option<u32>>,
 }
 
-impl First<'_> {
+impl InitialState<'_> {
     /// Returns a pod's node index, unless the pod is unscheduled, finished or terminating.
     pub(super) fn home(&self, pod: &Pod) -> Option<u32> {
         let node = *self.by_name.get(pod.node()?)?;
@@ -91,15 +91,15 @@ impl First<'_> {
     }
 
     /// Returns the nodes that changed since generation `seen`.
-    pub(super) fn renewed_since(&self, seen: usize) -> NodeSet {
+    pub(super) fn changed_since_generation(&self, seen: usize) -> NodeSet {
         let mut nodes = NodeSet::default();
-        self.renewed[seen..].iter().for_each(|renewed| nodes.add(renewed));
+        self.generations[seen..].iter().for_each(|generations| nodes.add(generations));
         nodes
     }
 }
 
 /// Maximum number of entries in the change log.
-const REMEMBERED: usize = 1 << 18;
+const MAX_HISTORY_LEN: usize = 1 << 18;
 
 /// The change log shared by all clones of a placement.
 #[derive(Clone, Debug, Default)]
@@ -113,9 +113,9 @@ pub(super) struct History {
 
 impl History {
     /// Records a change and returns its version.
-    fn note(&mut self, node: NodeId, before: usize) -> usize {
-        if self.changes.len() == REMEMBERED {
-            self.forgotten += REMEMBERED;
+    fn record(&mut self, node: NodeId, before: usize) -> usize {
+        if self.changes.len() == MAX_HISTORY_LEN {
+            self.forgotten += MAX_HISTORY_LEN;
             self.changes.clear();
         }
         self.changes.push((node, before));
@@ -140,11 +140,11 @@ impl History {
 #[derive(Clone, Debug)]
 pub struct Placement<'a> {
     pub(super) snapshot: &'a Snapshot,
-    pub(super) first: Rc<First<'a>>,
+    pub(super) first: Rc<InitialState<'a>>,
     /// Nodes that differ from the initial state.
     pub(super) changed: BTreeMap<NodeId, Rc<NodeState<'a>>>,
     /// The keys of `changed`, as a bitset.
-    pub(super) differing: NodeSet,
+    pub(super) changed_ids: NodeSet,
     /// Version of the last change. Placements with the same origin and version are equal.
     pub(super) version: usize,
     /// For each namespace, the nodes that have or had a newly bound or modified pod from it.
@@ -158,7 +158,7 @@ pub struct Placement<'a> {
 }
 
 /// Placeholder for the nodes that no pod names, used when Nodes were not read.
-static UNNAMED: LazyLock<Node> = LazyLock::new(|| {
+static PLACEHOLDER_NODE: LazyLock<Node> = LazyLock::new(|| {
     let mut node = Node::default();
     "another node".clone_into(&mut node.metadata.name);
     let ready = Condition { kind: "Ready".into(), status: "True".into(), ..Condition::default() };
@@ -178,7 +178,7 @@ impl<'a> Placement<'a> {
     }
 
     pub(super) fn of(snapshot: &'a Snapshot, occupied: bool) -> Self {
-        let mut known = Known::default();
+        let mut known = UsageCache::default();
         let mut nodes = Vec::with_capacity(snapshot.nodes.seen().len());
         for node in snapshot.nodes.seen() {
             nodes.push(match occupied {
@@ -187,54 +187,54 @@ impl<'a> Placement<'a> {
             });
         }
         if snapshot.nodes.all().is_err() && !nodes.is_empty() {
-            nodes.push(known.node(&UNNAMED));
+            nodes.push(known.node(&PLACEHOLDER_NODE));
         }
-        let those = |is: &dyn Fn(&NodeState<'_>) -> bool| {
+        let nodes_where = |is: &dyn Fn(&NodeState<'_>) -> bool| {
             NodeId::all(nodes.len()).filter(|node| is(&nodes[*node])).collect()
         };
-        let first = First {
+        let first = InitialState {
             by_name: nodes.iter().map(NodeState::name).zip(NodeId::all(nodes.len())).collect(),
             origin: Rc::default(),
             anti_affinity: AntiAffinityIndex::new(&nodes),
             domains: RefCell::default(),
-            numbered: RefCell::default(),
+            domain_numbers: RefCell::default(),
             drivers: OnceCell::new(),
-            ready: those(&|node| node.node.ready()),
+            ready: nodes_where(&|node| node.node.ready()),
             silent: nodes.iter().filter(|node| !node.node.answers()).map(NodeState::name).collect(),
-            cordoned: those(&|node| node.node.spec.unschedulable),
-            deleted: those(&|node| node.node.metadata.terminating()),
-            unwanted: those(&|node| {
+            cordoned: nodes_where(&|node| node.node.spec.unschedulable),
+            deleted: nodes_where(&|node| node.node.metadata.terminating()),
+            prefer_no_schedule: nodes_where(&|node| {
                 node.node.spec.taints.iter().any(|taint| taint.effect == "PreferNoSchedule")
             }),
-            evicting: those(&|node| {
+            evicting: nodes_where(&|node| {
                 node.node.spec.taints.iter().any(|taint| taint.effect == "NoExecute")
             }),
             decisions: RefCell::default(),
-            renewed: Vec::new(),
+            generations: Vec::new(),
             known,
             nodes_by_free_capacity: RefCell::default(),
             occupied,
             read: RefCell::default(),
-            rooms: RefCell::default(),
+            resource_scores: RefCell::default(),
             eligibility: RefCell::default(),
             history: RefCell::default(),
             nodes,
         };
-        Self::as_first(snapshot, Rc::new(first))
+        Self::from_initial_state(snapshot, Rc::new(first))
     }
 
     /// Creates an unmodified placement from an initial state.
-    pub(super) fn as_first(snapshot: &'a Snapshot, first: Rc<First<'a>>) -> Self {
+    pub(super) fn from_initial_state(snapshot: &'a Snapshot, first: Rc<InitialState<'a>>) -> Self {
         let release = Version::of(snapshot);
         Self {
             snapshot,
             first,
             changed: BTreeMap::new(),
-            differing: NodeSet::default(),
+            changed_ids: NodeSet::default(),
             version: 0,
             newer_in: HashMap::default(),
             with_anti_affinity: NodeSet::default(),
-            comparisons: release.has(TOLERATIONS_COMPARE),
+            comparisons: release.has(NUMERIC_TOLERATIONS),
             release,
         }
     }
@@ -256,13 +256,13 @@ impl<'a> Placement<'a> {
 
     /// Returns a node's current state.
     pub fn node(&self, node: NodeId) -> &NodeState<'a> {
-        self.change_of(node).unwrap_or(&self.first.nodes[node])
+        self.changed_state(node).unwrap_or(&self.first.nodes[node])
     }
 
     /// Returns a node's state if it differs from the initial one.
-    pub(super) fn change_of(&self, node: NodeId) -> Option<&NodeState<'a>> {
+    pub(super) fn changed_state(&self, node: NodeId) -> Option<&NodeState<'a>> {
         // Most nodes are unchanged, so check the bitset before the map.
-        let changed = self.differing.contains(node).then(|| self.changed.get(&node));
+        let changed = self.changed_ids.contains(node).then(|| self.changed.get(&node));
         changed.flatten().map(|changed| &**changed)
     }
 
@@ -332,22 +332,22 @@ impl<'a> Placement<'a> {
     }
 
     /// Returns each node's domain number for a topology key.
-    pub(super) fn numbered(&self, key: &str) -> Rc<scores::Domains> {
-        let mut known = self.first.numbered.borrow_mut();
-        let numbered = known.entry(key.to_owned()).or_insert_with(|| {
+    pub(super) fn domain_numbers(&self, key: &str) -> Rc<scores::Domains> {
+        let mut known = self.first.domain_numbers.borrow_mut();
+        let domain_numbers = known.entry(key.to_owned()).or_insert_with(|| {
             let domains = self.domains(key);
             let mut of = vec![None; self.size()];
             for (number, nodes) in (0..).zip(domains.values()) {
                 nodes.iter().for_each(|node| of[node] = Some(number));
             }
-            let each_its_own = domains.len() == self.size();
-            Rc::new(scores::Domains { of, count: domains.len(), each_its_own })
+            let one_per_node = domains.len() == self.size();
+            Rc::new(scores::Domains { of, count: domains.len(), one_per_node })
         });
-        numbered.clone()
+        domain_numbers.clone()
     }
 
     /// Returns the nodes that have any of these label key and value pairs.
-    pub(super) fn in_domains<'l>(
+    pub(super) fn nodes_in_domains<'l>(
         &self,
         labels: impl Iterator<Item = (&'l str, &'l str)>,
     ) -> NodeSet {
@@ -367,7 +367,7 @@ impl<'a> Placement<'a> {
         selectors: &[&LabelSelector],
     ) -> Vec<(NodeId, Occupant<'a>)> {
         let mut indexes: Vec<usize> = Vec::new();
-        if let Some(read) = self.read_in(namespace) {
+        if let Some(read) = self.namespace_pods(namespace) {
             let matching = selectors.iter().flat_map(|selector| read.by_label.matching(selector));
             indexes.extend(matching.map(|place| read.first + place));
         }
@@ -375,7 +375,7 @@ impl<'a> Placement<'a> {
         indexes.dedup();
         let pods = indexes.into_iter().map(|index| self.snapshot.pods.at(index.into()));
         let first = pods.filter(|pod| !pod.finished()).filter_map(|pod| {
-            let node = self.index(pod.node()?).filter(|node| self.unmoved(*node, pod))?;
+            let node = self.index(pod.node()?).filter(|node| self.is_unmodified(*node, pod))?;
             Some((node, Occupant::of(pod)))
         });
         let like =
@@ -385,14 +385,18 @@ impl<'a> Placement<'a> {
 
     /// Returns the node of each matching pod in a namespace, excluding finished and terminating
     /// pods.
-    pub(super) fn nodes_of(&self, namespace: &str, selector: &LabelSelector) -> Vec<NodeId> {
+    pub(super) fn nodes_of_matching_pods(
+        &self,
+        namespace: &str,
+        selector: &LabelSelector,
+    ) -> Vec<NodeId> {
         let mut nodes = Vec::new();
-        if let Some(read) = self.read_in(namespace) {
+        if let Some(read) = self.namespace_pods(namespace) {
             for place in read.by_label.matching(selector) {
                 let Some(node) = read.nodes[place].map(|node| NodeId::from(node as usize)) else {
                     continue;
                 };
-                let changed = self.change_of(node);
+                let changed = self.changed_state(node);
                 if changed.is_none_or(|state| {
                     state.has(self.snapshot.pods.at((read.first + place).into()))
                 }) {
@@ -407,20 +411,22 @@ impl<'a> Placement<'a> {
     }
 
     /// Returns each node's resource score in the initial state, for a pod with these requests.
-    pub(super) fn rooms(&self, requests: [i64; 2]) -> Rc<Vec<i16>> {
+    pub(super) fn resource_scores(&self, requests: [i64; 2]) -> Rc<Vec<i16>> {
         let first = &self.first;
-        let mut known = first.rooms.borrow_mut();
-        if known.len() >= KEPT {
+        let mut known = first.resource_scores.borrow_mut();
+        if known.len() >= MAX_CACHE_ENTRIES {
             known.clear();
         }
-        let ask = || first.nodes.iter().map(|node| scores::room(node, requests)).collect();
-        let (seen, rooms) =
-            known.entry(requests).or_insert_with(|| (first.renewed.len(), Rc::new(ask())));
-        for node in first.renewed_since(*seen).iter() {
-            Rc::make_mut(rooms)[node] = scores::room(&first.nodes[node], requests);
+        let ask =
+            || first.nodes.iter().map(|node| scores::resource_score(node, requests)).collect();
+        let (seen, resource_scores) =
+            known.entry(requests).or_insert_with(|| (first.generations.len(), Rc::new(ask())));
+        for node in first.changed_since_generation(*seen).iter() {
+            Rc::make_mut(resource_scores)[node] =
+                scores::resource_score(&first.nodes[node], requests);
         }
-        *seen = first.renewed.len();
-        rooms.clone()
+        *seen = first.generations.len();
+        resource_scores.clone()
     }
 
     /// Returns a namespace's pods that were bound or modified since the initial state, with their
@@ -460,17 +466,17 @@ impl<'a> Placement<'a> {
     }
 
     /// Returns whether a snapshot pod is still on its node, unmodified.
-    pub(super) fn unmoved(&self, node: NodeId, pod: &Pod) -> bool {
-        self.change_of(node).is_none_or(|state| state.has(pod))
+    pub(super) fn is_unmodified(&self, node: NodeId, pod: &Pod) -> bool {
+        self.changed_state(node).is_none_or(|state| state.has(pod))
     }
 
     /// Returns the index of a namespace's snapshot pods, or `None` if the placement started empty.
-    fn read_in(&self, namespace: &str) -> Option<RefMut<'_, ReadPods>> {
+    fn namespace_pods(&self, namespace: &str) -> Option<RefMut<'_, NamespacePods>> {
         let read = || {
             let pods = self.snapshot.pods.seen_in(namespace);
-            ReadPods {
+            NamespacePods {
                 first: self.snapshot.pods.range(namespace).start,
-                by_label: ByLabel::new(pods.iter().map(|pod| &*pod.metadata.labels)),
+                by_label: LabelIndex::new(pods.iter().map(|pod| &*pod.metadata.labels)),
                 nodes: pods.iter().map(|pod| self.first.home(pod)).collect(),
             }
         };
@@ -515,10 +521,10 @@ impl<'a> Placement<'a> {
     ) -> Option<T> {
         let first = self.first.nodes.get(usize::from(node))?;
         let state = self.changed.entry(node).or_insert_with(|| Rc::new(first.clone()));
-        self.differing.insert(node);
+        self.changed_ids.insert(node);
         let state = Rc::make_mut(state);
         let result = change(state);
-        state.weigh();
+        state.update_score_inputs();
         // A change appends at most one pod, so only the last can be new.
         if let Some((pod, _)) = state.newer.last() {
             self.newer_in.entry(pod.namespace).or_default().insert(node);
@@ -529,7 +535,7 @@ impl<'a> Placement<'a> {
             true => self.with_anti_affinity.remove(node),
             false => self.with_anti_affinity.insert(node),
         }
-        self.version = self.first.history.borrow_mut().note(node, self.version);
+        self.version = self.first.history.borrow_mut().record(node, self.version);
         Some(result)
     }
 
@@ -550,11 +556,11 @@ impl<'a> Placement<'a> {
     }
 
     /// Binds a namespace's pods to the nodes that they have in the snapshot.
-    pub fn bind_all_of(&mut self, namespace: &str) {
+    pub fn bind_namespace(&mut self, namespace: &str) {
         let snapshot = self.snapshot;
         for pod in snapshot.pods.seen_in(namespace).iter().filter(|pod| !pod.finished()) {
             if let Some(node) = pod.node().and_then(|node| self.index(node)) {
-                let claims = Rc::new(Claims::new(&pod.spec, Some(&pod.status)));
+                let claims = Rc::new(PodUsage::new(&pod.spec, Some(&pod.status)));
                 self.change(node, |state| state.add_pod(pod, claims));
             }
         }

@@ -16,23 +16,23 @@ pub struct Prepared<'a> {
     pub(super) choice: NodeChoice,
     pub(super) requests: Amounts<'a>,
     pub(super) ports: Vec<HostPort<'a>>,
-    pub(super) alone: Rc<Alone>,
+    pub(super) alone: Rc<NodeLocalCache>,
     /// The most recent result of all filters.
-    said: RefCell<Option<Said>>,
+    cached: RefCell<Option<CachedDecisions>>,
 }
 
 /// Node-local filter results, shared by pods with the same requirements.
 #[derive(Debug, Default)]
-pub(super) struct Alone {
+pub(super) struct NodeLocalCache {
     /// Results for the initial state, with that state's identity token.
     pub(super) at_first: OnceCell<(Rc<()>, Rc<Decisions>)>,
     /// Results for up to two recent placements: the one before the drain and one derived from it.
-    latest: RefCell<Vec<Latest>>,
+    latest: RefCell<Vec<NodeLocalDecisions>>,
 }
 
 /// The cached result of all filters for one version of a placement.
 #[derive(Debug)]
-struct Said {
+struct CachedDecisions {
     origin: Rc<()>,
     version: usize,
     decisions: Rc<Decisions>,
@@ -40,7 +40,7 @@ struct Said {
 
 /// The cached node-local results for one version of a placement, without rejections.
 #[derive(Debug)]
-struct Latest {
+struct NodeLocalDecisions {
     origin: Rc<()>,
     version: usize,
     decisions: Decisions,
@@ -60,7 +60,7 @@ impl<'a> Prepared<'a> {
             requests: load.requests.clone(),
             ports: node_ports::declared(incoming.spec),
             alone: Rc::default(),
-            said: RefCell::default(),
+            cached: RefCell::default(),
         }
     }
 
@@ -87,20 +87,20 @@ impl<'a> Prepared<'a> {
     }
 
     /// Returns the cached result for this placement version, or computes it with `ask`.
-    pub(super) fn said_of(
+    pub(super) fn cached_decisions(
         &self,
         placement: &Placement<'_>,
         ask: impl FnOnce() -> Decisions,
     ) -> Rc<Decisions> {
         let origin = &placement.first.origin;
-        if let Some(said) = &*self.said.borrow()
-            && Rc::ptr_eq(&said.origin, origin)
-            && said.version == placement.version
+        if let Some(cached) = &*self.cached.borrow()
+            && Rc::ptr_eq(&cached.origin, origin)
+            && cached.version == placement.version
         {
-            return said.decisions.clone();
+            return cached.decisions.clone();
         }
         let decisions = Rc::new(ask());
-        *self.said.borrow_mut() = Some(Said {
+        *self.cached.borrow_mut() = Some(CachedDecisions {
             origin: origin.clone(),
             version: placement.version,
             decisions: decisions.clone(),
@@ -127,7 +127,7 @@ impl<'a> Prepared<'a> {
             .find_map(|(place, known)| Some((placement.changed_since(known.version)?, place)));
         let (changed, mut decisions) = match known {
             Some((changed, place)) => (changed, latest.remove(place).decisions),
-            None => (placement.differing.clone(), first.clone()),
+            None => (placement.changed_ids.clone(), first.clone()),
         };
         for nodes in decisions.values_mut() {
             nodes.subtract(&changed);
@@ -145,7 +145,7 @@ impl<'a> Prepared<'a> {
             !nodes.is_empty() && !matches!(decision, Decision::Refused(_))
         });
         latest.truncate(1);
-        latest.push(Latest {
+        latest.push(NodeLocalDecisions {
             origin: origin.clone(),
             version: placement.version,
             decisions: decisions.clone(),

@@ -19,7 +19,7 @@ use crate::kubernetes::quantity::Quantity;
 const PLUGIN: Plugin = Plugin::new("NodeResourcesFit").with_pods();
 
 /// Exact amounts by resource. `None` marks an invalid quantity.
-type List<'a> = BTreeMap<&'a str, Option<Quantity>>;
+type QuantityMap<'a> = BTreeMap<&'a str, Option<Quantity>>;
 
 /// Amounts in the scheduler's units: millicores for `cpu` and whole units otherwise. `None` marks
 /// an unknown amount.
@@ -29,13 +29,13 @@ fn quantity(text: &QuantityText) -> Option<Quantity> {
     text.try_into().ok()
 }
 
-fn list(resources: &ResourceList) -> List<'_> {
+fn parse_list(resources: &ResourceList) -> QuantityMap<'_> {
     resources.iter().map(|(name, text)| (name.as_str(), quantity(text))).collect()
 }
 
 fn merge<'a>(
-    list: &mut List<'a>,
-    other: &List<'a>,
+    list: &mut QuantityMap<'a>,
+    other: &QuantityMap<'a>,
     combine: impl Fn(Quantity, Quantity) -> Quantity,
 ) {
     for (name, amount) in other {
@@ -52,8 +52,8 @@ fn container_requests<'a>(
     container: &'a Container,
     statuses: &'a [ContainerStatus],
     infeasible: bool,
-) -> List<'a> {
-    let mut requests = list(&container.resources.requests);
+) -> QuantityMap<'a> {
+    let mut requests = parse_list(&container.resources.requests);
     for (name, text) in &container.resources.limits {
         requests.entry(name).or_insert_with(|| quantity(text));
     }
@@ -64,8 +64,8 @@ fn container_requests<'a>(
         if infeasible {
             requests.clear();
         }
-        merge(&mut requests, &list(&applied.requests), Quantity::max);
-        merge(&mut requests, &list(&status.allocated_resources), Quantity::max);
+        merge(&mut requests, &parse_list(&applied.requests), Quantity::max);
+        merge(&mut requests, &parse_list(&status.allocated_resources), Quantity::max);
     }
     requests
 }
@@ -95,12 +95,12 @@ pub(super) fn pod_requests<'a>(spec: &'a PodSpec, status: Option<&'a PodStatus>)
         }
         None => (&[][..], &[][..]),
     };
-    let mut total = List::new();
+    let mut total = QuantityMap::new();
     for container in &spec.containers {
         merge(&mut total, &container_requests(container, statuses, infeasible), Quantity::plus);
     }
-    let mut sidecars = List::new();
-    let mut largest = List::new();
+    let mut sidecars = QuantityMap::new();
+    let mut largest = QuantityMap::new();
     for container in &spec.init_containers {
         if container.restartable() {
             let requests = container_requests(container, init_statuses, infeasible);
@@ -114,11 +114,11 @@ pub(super) fn pod_requests<'a>(spec: &'a PodSpec, status: Option<&'a PodStatus>)
     }
     merge(&mut total, &largest, Quantity::max);
     let resized = status.and_then(|status| {
-        let mut held = list(&status.resources.as_ref()?.requests);
-        merge(&mut held, &list(&status.allocated_resources), Quantity::max);
+        let mut held = parse_list(&status.resources.as_ref()?.requests);
+        merge(&mut held, &parse_list(&status.allocated_resources), Quantity::max);
         Some(held)
     });
-    for (name, wanted) in pod_level(spec, &total) {
+    for (name, wanted) in pod_level_requests(spec, &total) {
         let none = Some(Quantity::default());
         let held = resized.as_ref().map(|held| held.get(name).copied().unwrap_or(none));
         let amount = match held {
@@ -128,16 +128,16 @@ pub(super) fn pod_requests<'a>(spec: &'a PodSpec, status: Option<&'a PodStatus>)
         };
         total.insert(name, amount);
     }
-    merge(&mut total, &list(&spec.overhead), Quantity::plus);
+    merge(&mut total, &parse_list(&spec.overhead), Quantity::plus);
     amounts(&total)
 }
 
 /// Returns the pod-level requests. An omitted request defaults to its limit, unless containers
 /// request the resource and it can be overcommitted (`pkg/apis/core/v1/defaults.go`,
 /// defaultPodRequests).
-fn pod_level<'a>(spec: &'a PodSpec, containers: &List<'a>) -> List<'a> {
+fn pod_level_requests<'a>(spec: &'a PodSpec, containers: &QuantityMap<'a>) -> QuantityMap<'a> {
     let huge = |name: &str| name.starts_with("hugepages-");
-    let mut requests = list(&spec.resources.requests);
+    let mut requests = parse_list(&spec.resources.requests);
     for (name, text) in &spec.resources.limits {
         if huge(name) || !containers.contains_key(name.as_str()) {
             requests.entry(name).or_insert_with(|| quantity(text));
@@ -147,7 +147,7 @@ fn pod_level<'a>(spec: &'a PodSpec, containers: &List<'a>) -> List<'a> {
     requests
 }
 
-fn amounts<'a>(list: &List<'a>) -> Amounts<'a> {
+fn amounts<'a>(list: &QuantityMap<'a>) -> Amounts<'a> {
     list.iter()
         .map(|(name, amount)| {
             (
@@ -160,7 +160,7 @@ fn amounts<'a>(list: &List<'a>) -> Amounts<'a> {
 
 /// Parses a node's allocatable resources.
 pub(super) fn allocatable(resources: &ResourceList) -> Amounts<'_> {
-    amounts(&list(resources))
+    amounts(&parse_list(resources))
 }
 
 /// Adds a pod's requests to a node's total.
@@ -175,10 +175,10 @@ pub(super) fn add<'a>(sum: &mut Amounts<'a>, requests: &Amounts<'a>) {
 /// Subtracts a pod's requests from a node's total. Returns false if the total is unknown or
 /// saturated, and must be recomputed from the remaining pods.
 pub(super) fn subtract<'a>(sum: &mut Amounts<'a>, requests: &Amounts<'a>) -> bool {
-    let told = |amount: Option<i128>| {
+    let is_exact = |amount: Option<i128>| {
         amount.is_some_and(|amount| (i128::MIN + 1..i128::MAX).contains(&amount))
     };
-    if !requests.keys().all(|name| told(sum.get(name).copied().flatten())) {
+    if !requests.keys().all(|name| is_exact(sum.get(name).copied().flatten())) {
         return false;
     }
     for (name, amount) in requests {
@@ -191,7 +191,7 @@ pub(super) fn subtract<'a>(sum: &mut Amounts<'a>, requests: &Amounts<'a>) -> boo
 
 /// Returns whether the scheduler checks a resource: CPU, memory, ephemeral storage or a scalar
 /// resource (`pkg/scheduler/util/utils.go`, IsScalarResourceName).
-fn counted(name: &str) -> bool {
+fn is_checked_resource(name: &str) -> bool {
     matches!(name, "cpu" | "memory" | "ephemeral-storage")
         || name.contains('/')
         || name.starts_with("hugepages-")
@@ -227,7 +227,7 @@ pub(super) fn filter(
         }
     }
     for (name, wanted) in
-        requests.iter().filter(|(name, _)| counted(name) && !from_device_class(name))
+        requests.iter().filter(|(name, _)| is_checked_resource(name) && !from_device_class(name))
     {
         let room = if node.allocatable.is_empty() {
             None
@@ -283,7 +283,7 @@ pub(super) fn filter(
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{cluster, pod, said};
+    use super::super::testing::{cluster, filter_results, pod};
     use super::*;
 
     fn requests(spec: &str, status: &str) -> Vec<(String, Option<i128>)> {
@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_pod_reserves() {
+    fn computes_effective_pod_requests() {
         let side = "{name: s, restartPolicy: Always, resources: {requests: {cpu: 2}}}";
         let once = |cpu: &str| format!("{{name: o, resources: {{requests: {{cpu: {cpu}}}}}}}");
         let main = "containers: [{name: a, resources: {requests: {cpu: 1}}}, {name: b, resources: \
@@ -374,7 +374,7 @@ mod tests {
     }
 
     #[test]
-    fn room() {
+    fn rejects_insufficient_resources() {
         let node = |allocatable: &str| {
             format!(
                 "node a {{status: {{allocatable: {{{allocatable}}}}}}}\npod d/x @a {{spec: \
@@ -419,7 +419,7 @@ mod tests {
                 "{{spec: {{containers: [{{name: c, resources: {{requests: {{{wanted}}}}}}}]}}}}"
             );
             assert_eq!(
-                said(&cluster(&node(allocatable)), &pod),
+                filter_results(&cluster(&node(allocatable)), &pod),
                 [expected],
                 "{allocatable} | {wanted}"
             );
@@ -431,7 +431,7 @@ mod tests {
             )
         };
         let there = cluster(&format!("node a\npod d/x @a {}", asks("lots")));
-        assert_eq!(said(&there, &asks("5")), ["Insufficient cpu"]);
-        assert!(said(&there, &asks("4"))[0].starts_with("? whether node a has room"));
+        assert_eq!(filter_results(&there, &asks("5")), ["Insufficient cpu"]);
+        assert!(filter_results(&there, &asks("4"))[0].starts_with("? whether node a has room"));
     }
 }

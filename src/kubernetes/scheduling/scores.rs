@@ -17,7 +17,7 @@ use crate::kubernetes::selectors;
 use crate::kubernetes::versions::EMPTY_SPREAD_COUNTS;
 
 /// A plugin's maximum score (`k8s.io/kube-scheduler/framework/interface.go`, MaxNodeScore).
-const MOST: i64 = 100;
+const MAX_NODE_SCORE: i64 = 100;
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
 
@@ -27,7 +27,7 @@ const DEFAULT_SPREAD: [(&str, i64); 2] = [(HOSTNAME, 3), ("topology.kubernetes.i
 
 /// CPU and memory that scoring assumes for a container without requests
 /// (`pkg/scheduler/util/pod_resources.go`).
-const UNSTATED: [i64; 2] = [100, 200 * 1024 * 1024];
+const DEFAULT_REQUESTS: [i64; 2] = [100, 200 * 1024 * 1024];
 
 /// The resources that are scored.
 pub(super) const RESOURCES: [&str; 2] = ["cpu", "memory"];
@@ -38,20 +38,20 @@ pub(super) struct Domains {
     pub(super) of: Vec<Option<u32>>,
     pub(super) count: usize,
     /// Whether every node is its own domain.
-    pub(super) each_its_own: bool,
+    pub(super) one_per_node: bool,
 }
 
 /// The number of matching pods in each domain.
 #[derive(Debug)]
-enum Present {
+enum DomainCounts {
     ByDomain(Vec<u16>),
     /// Sparse form for single-node domains: the nodes with matches, and each pod's node, sorted.
     OnNodes(NodeSet, Vec<NodeId>),
 }
 
-impl Present {
+impl DomainCounts {
     fn new(domains: &Domains, pods: &[NodeId]) -> Self {
-        if domains.each_its_own {
+        if domains.one_per_node {
             let mut pods = pods.to_vec();
             pods.sort_unstable();
             // Insert the highest node first, so that the bitset is allocated once.
@@ -68,9 +68,9 @@ impl Present {
 
 /// A scoring term that attracts a pod to, or repels it from, domains with matching pods.
 #[derive(Debug)]
-struct Company {
+struct TopologyTerm {
     domains: Rc<Domains>,
-    present: Rc<Present>,
+    present: Rc<DomainCounts>,
     /// Whether the term matches the pod's own replicas.
     own: bool,
     /// Score per matching pod, in thousandths. Negative for anti-affinity.
@@ -79,19 +79,19 @@ struct Company {
     offset: i64,
 }
 
-impl Company {
+impl TopologyTerm {
     /// Adds this term's score for each node. `since` lists the nodes of replicas that were placed
     /// after the pods were counted.
     fn add_to(&self, sums: &mut [i64], nodes: &[NodeId], since: &[NodeId]) {
         match &*self.present {
-            Present::ByDomain(present) => {
+            DomainCounts::ByDomain(present) => {
                 for (sum, node) in sums.iter_mut().zip(nodes) {
                     if let Some(domain) = self.domains.of[*node] {
                         *sum += i64::from(present[domain as usize]) * self.weight + self.offset;
                     }
                 }
             }
-            Present::OnNodes(some, pods) => {
+            DomainCounts::OnNodes(some, pods) => {
                 for (sum, node) in sums.iter_mut().zip(nodes) {
                     *sum += self.offset;
                     if some.contains(*node) {
@@ -116,21 +116,21 @@ impl Company {
 /// Cache of pod counts for the last selector. Most of a pod's preferences select its own replicas,
 /// and differ only in topology key.
 #[derive(Default)]
-struct Counts {
+struct CountCache {
     selector: LabelSelector,
     /// The node of each matching pod, or `None` before the first lookup.
     nodes: Option<Vec<NodeId>>,
-    known: Vec<(Rc<Domains>, Rc<Present>)>,
+    known: Vec<(Rc<Domains>, Rc<DomainCounts>)>,
 }
 
-impl Counts {
+impl CountCache {
     /// Returns the number of matching pods in each domain.
     fn of(
         &mut self,
         selector: &LabelSelector,
         domains: &Rc<Domains>,
         look_up: impl FnOnce() -> Vec<NodeId>,
-    ) -> Rc<Present> {
+    ) -> Rc<DomainCounts> {
         if self.nodes.is_none() || self.selector != *selector {
             *self = Self { selector: selector.clone(), nodes: Some(look_up()), known: Vec::new() };
         }
@@ -138,7 +138,8 @@ impl Counts {
         {
             return present.clone();
         }
-        let present = Rc::new(Present::new(domains, self.nodes.as_deref().unwrap_or_default()));
+        let present =
+            Rc::new(DomainCounts::new(domains, self.nodes.as_deref().unwrap_or_default()));
         self.known.push((domains.clone(), present.clone()));
         present
     }
@@ -152,8 +153,8 @@ pub struct Preferences {
     taints: Vec<i64>,
     /// Weight of the matching preferred node affinity terms per node. Empty if all are zero.
     affinity: Vec<i64>,
-    spread: Vec<Company>,
-    terms: Vec<Company>,
+    spread: Vec<TopologyTerm>,
+    terms: Vec<TopologyTerm>,
 }
 
 impl Preferences {
@@ -169,12 +170,12 @@ impl Preferences {
         let asked = |name: &str| {
             load.requests.get(name).copied().flatten().and_then(|amount| i64::try_from(amount).ok())
         };
-        let mut counts = Counts::default();
+        let mut counts = CountCache::default();
         let mut counted = |key: &str, selector: &LabelSelector, weight: i64, offset: i64| {
-            let domains = placement.numbered(key);
-            Company {
+            let domains = placement.domain_numbers(key);
+            TopologyTerm {
                 present: counts.of(selector, &domains, || {
-                    let mut nodes = placement.nodes_of(pod.namespace, selector);
+                    let mut nodes = placement.nodes_of_matching_pods(pod.namespace, selector);
                     nodes.retain(|node| !drained.contains(*node));
                     nodes
                 }),
@@ -190,7 +191,7 @@ impl Preferences {
         {
             // Upstream weights each pod by the logarithm of the number of domains
             // (topologyNormalizingWeight, scoreForCount).
-            let weight = thousandths_of_ln(placement.numbered(key).count + 2);
+            let weight = thousandths_of_ln(placement.domain_numbers(key).count + 2);
             spread.push(counted(key, &selector, weight, (skew - 1) * 1000));
         }
         let mut terms = Vec::new();
@@ -201,9 +202,9 @@ impl Preferences {
             requests: [asked(RESOURCES[0]).unwrap_or(0), asked(RESOURCES[1]).unwrap_or(0)],
             spread,
             terms,
-            taints: match placement.first.unwanted.is_empty() {
+            taints: match placement.first.prefer_no_schedule.is_empty() {
                 true => Vec::new(),
-                false => by_node(placement, |node| unwanted_taints(placement, node, pod)),
+                false => by_node(placement, |node| count_soft_taints(placement, node, pod)),
             },
             affinity: match pod
                 .spec
@@ -228,12 +229,13 @@ impl Preferences {
         nodes: &[NodeId],
         since: &[NodeId],
     ) -> Vec<i64> {
-        let rooms = placement.rooms(self.requests);
-        let at_first = |node: &NodeId| i64::from(rooms[*node]);
+        let resource_scores = placement.resource_scores(self.requests);
+        let at_first = |node: &NodeId| i64::from(resource_scores[*node]);
         let now = |node: &NodeId| {
-            placement
-                .change_of(*node)
-                .map_or_else(|| at_first(node), |state| i64::from(room(state, self.requests)))
+            placement.changed_state(*node).map_or_else(
+                || at_first(node),
+                |state| i64::from(resource_score(state, self.requests)),
+            )
         };
         let mut scores: Vec<i64> = nodes.iter().map(now).collect();
         let mut add = |weight: i64, normalized: Vec<i64>| {
@@ -243,22 +245,22 @@ impl Preferences {
         };
         let listed =
             |by_node: &[i64]| nodes.iter().map(|node| by_node[*node]).collect::<Vec<i64>>();
-        let company = |all: &[Company]| {
+        let term_scores = |all: &[TopologyTerm]| {
             let mut sums = vec![0; nodes.len()];
-            all.iter().for_each(|company| company.add_to(&mut sums, nodes, since));
+            all.iter().for_each(|term_scores| term_scores.add_to(&mut sums, nodes, since));
             sums
         };
         if !self.taints.is_empty() {
-            add(3, reversed(&listed(&self.taints)));
+            add(3, normalize_reversed(&listed(&self.taints)));
         }
         if !self.affinity.is_empty() {
-            add(2, shares(&listed(&self.affinity)));
+            add(2, normalize(&listed(&self.affinity)));
         }
         if !self.spread.is_empty() {
-            add(2, fewest_first(&company(&self.spread)));
+            add(2, normalize_spread(&term_scores(&self.spread)));
         }
         if !self.terms.is_empty() {
-            add(2, stretched(&company(&self.terms)));
+            add(2, normalize_min_max(&term_scores(&self.terms)));
         }
         scores
     }
@@ -266,7 +268,7 @@ impl Preferences {
 
 /// Returns the sum of the LeastAllocated and BalancedAllocation scores for a pod with these
 /// requests (`noderesources/{least_allocated,balanced_allocation}.go`).
-pub(super) fn room(node: &NodeState<'_>, requests: [i64; 2]) -> i16 {
+pub(super) fn resource_score(node: &NodeState<'_>, requests: [i64; 2]) -> i16 {
     let mut least = 0;
     let mut with = [0; 2];
     let mut without = [0; 2];
@@ -274,26 +276,27 @@ pub(super) fn room(node: &NodeState<'_>, requests: [i64; 2]) -> i16 {
         if all == 0 {
             continue;
         }
-        let asked = if requests[index] == 0 { UNSTATED[index] } else { requests[index] };
-        least += ((all - used - asked).max(0) * MOST / all) / 2;
-        with[index] = share(used + requests[index], all);
-        without[index] = share(used, all);
+        let asked = if requests[index] == 0 { DEFAULT_REQUESTS[index] } else { requests[index] };
+        least += ((all - used - asked).max(0) * MAX_NODE_SCORE / all) / 2;
+        with[index] = fraction_ppm(used + requests[index], all);
+        without[index] = fraction_ppm(used, all);
     }
     if requests != [0; 2] {
-        least += MOST / 2 + (MOST / 2 + evenness(with) - evenness(without)) / 2;
+        least += MAX_NODE_SCORE / 2
+            + (MAX_NODE_SCORE / 2 + balance_score(with) - balance_score(without)) / 2;
     }
     // Each of the two scores is at most 100, so the sum fits.
     i16::try_from(least).unwrap_or(i16::MAX)
 }
 
 /// Returns `part / whole` in millionths, capped at one.
-fn share(part: i64, whole: i64) -> i64 {
+fn fraction_ppm(part: i64, whole: i64) -> i64 {
     (part.saturating_mul(1_000_000) / whole).min(1_000_000)
 }
 
 /// Scores how close two utilization fractions are (balancedResourceScore).
-fn evenness([one, other]: [i64; 2]) -> i64 {
-    (1_000_000 - (one - other).abs() / 2) * MOST / 1_000_000
+fn balance_score([one, other]: [i64; 2]) -> i64 {
+    (1_000_000 - (one - other).abs() / 2) * MAX_NODE_SCORE / 1_000_000
 }
 
 #[allow(clippy::cast_possible_truncation, reason = "a logarithm is small")]
@@ -334,12 +337,12 @@ fn by_node(placement: &Placement<'_>, of: impl Fn(&NodeState<'_>) -> i64) -> Vec
 }
 
 /// Counts untolerated `PreferNoSchedule` taints (`tainttoleration/taint_toleration.go`, Score).
-fn unwanted_taints(placement: &Placement<'_>, node: &NodeState<'_>, pod: &Incoming<'_>) -> i64 {
+fn count_soft_taints(placement: &Placement<'_>, node: &NodeState<'_>, pod: &Incoming<'_>) -> i64 {
     let soft = node.node().spec.taints.iter().filter(|taint| taint.effect == "PreferNoSchedule");
-    let unwanted = soft.filter(|taint| {
+    let untolerated = soft.filter(|taint| {
         tolerance(&pod.spec.tolerations, taint, placement.comparisons) == Tolerance::No
     });
-    i64::try_from(unwanted.count()).unwrap_or(i64::MAX)
+    i64::try_from(untolerated.count()).unwrap_or(i64::MAX)
 }
 
 /// Divides small integers, truncating. Floating-point division is exact at this size, and several
@@ -350,41 +353,51 @@ fn unwanted_taints(placement: &Placement<'_>, node: &NodeState<'_>, pod: &Incomi
     reason = "the numbers are small"
 )]
 #[inline]
-fn quotient(part: i64, whole: i64) -> i64 {
+fn fast_div(part: i64, whole: i64) -> i64 {
     (part as f64 / whole as f64) as i64
 }
 
 /// Returns the minimum and maximum.
-fn span(raw: &[i64]) -> (i64, i64) {
+fn min_max(raw: &[i64]) -> (i64, i64) {
     let first = raw.first().copied().unwrap_or(0);
     raw.iter().fold((first, first), |(least, most), score| (least.min(*score), most.max(*score)))
 }
 
 /// Normalizes scores relative to the highest (`plugins/helper/normalize_score.go`).
-fn shares(raw: &[i64]) -> Vec<i64> {
-    let (_, most) = span(raw);
-    raw.iter().map(|score| if most == 0 { 0 } else { quotient(MOST * score, most) }).collect()
+fn normalize(raw: &[i64]) -> Vec<i64> {
+    let (_, most) = min_max(raw);
+    raw.iter()
+        .map(|score| if most == 0 { 0 } else { fast_div(MAX_NODE_SCORE * score, most) })
+        .collect()
 }
 
-fn reversed(raw: &[i64]) -> Vec<i64> {
-    shares(raw).into_iter().map(|score| MOST - score).collect()
+fn normalize_reversed(raw: &[i64]) -> Vec<i64> {
+    normalize(raw).into_iter().map(|score| MAX_NODE_SCORE - score).collect()
 }
 
 /// Normalizes spread scores so that the fewest pods score highest (`podtopologyspread/scoring.go`,
 /// NormalizeScore).
-fn fewest_first(thousandths: &[i64]) -> Vec<i64> {
+fn normalize_spread(thousandths: &[i64]) -> Vec<i64> {
     let raw: Vec<i64> = thousandths.iter().map(|score| (score + 500) / 1000).collect();
-    let (least, most) = span(&raw);
+    let (least, most) = min_max(&raw);
     raw.iter()
-        .map(|score| if most == 0 { MOST } else { quotient(MOST * (most + least - score), most) })
+        .map(|score| {
+            if most == 0 {
+                MAX_NODE_SCORE
+            } else {
+                fast_div(MAX_NODE_SCORE * (most + least - score), most)
+            }
+        })
         .collect()
 }
 
 /// Scales scores linearly between the lowest and the highest (`interpodaffinity/scoring.go`,
 /// NormalizeScore).
-fn stretched(raw: &[i64]) -> Vec<i64> {
-    let (least, most) = span(raw);
+fn normalize_min_max(raw: &[i64]) -> Vec<i64> {
+    let (least, most) = min_max(raw);
     raw.iter()
-        .map(|score| if most == least { 0 } else { quotient(MOST * (score - least), most - least) })
+        .map(|score| {
+            if most == least { 0 } else { fast_div(MAX_NODE_SCORE * (score - least), most - least) }
+        })
         .collect()
 }

@@ -35,12 +35,12 @@ pub(super) enum Tolerance {
 pub(super) fn tolerance(tolerations: &[Toleration], taint: &Taint, comparisons: bool) -> Tolerance {
     tolerations
         .iter()
-        .map(|toleration| one(toleration, taint, comparisons))
+        .map(|toleration| tolerates(toleration, taint, comparisons))
         .max()
         .unwrap_or(Tolerance::No)
 }
 
-fn one(toleration: &Toleration, taint: &Taint, comparisons: bool) -> Tolerance {
+fn tolerates(toleration: &Toleration, taint: &Taint, comparisons: bool) -> Tolerance {
     let concerns = (toleration.effect.is_empty() || toleration.effect == taint.effect)
         && (toleration.key.is_empty() || toleration.key == taint.key);
     if !concerns {
@@ -87,7 +87,7 @@ impl Placement<'_> {
     ) -> Option<&'t Toleration> {
         tolerations
             .iter()
-            .find(|toleration| one(toleration, taint, self.comparisons) != Tolerance::No)
+            .find(|toleration| tolerates(toleration, taint, self.comparisons) != Tolerance::No)
     }
 }
 
@@ -137,7 +137,7 @@ pub(super) fn filter(node: &NodeState<'_>, choice: &NodeChoice, comparisons: boo
 #[cfg(test)]
 mod tests {
     use super::super::Placement;
-    use super::super::testing::{cluster, said, said_of};
+    use super::super::testing::{cluster, filter_results, filter_results_on};
     use crate::cluster::snapshot::ServerVersion;
 
     fn with(tolerations: &str) -> String {
@@ -190,12 +190,16 @@ mod tests {
                     if taint.contains("NoExecute") { "NoExecute" } else { "NoSchedule" }
                 )
             };
-            assert_eq!(said(&snapshot, &with(tolerations)), [expected], "{taint} {tolerations}");
+            assert_eq!(
+                filter_results(&snapshot, &with(tolerations)),
+                [expected],
+                "{taint} {tolerations}"
+            );
         }
     }
 
     #[test]
-    fn numbers_are_compared_only_where_the_scheduler_may_know_how() {
+    fn numeric_tolerations_depend_on_the_version() {
         let mut snapshot =
             cluster("node a {spec: {taints: [{key: k, value: '5', effect: NoSchedule}]}}");
         for (version, toleration, expected) in [
@@ -231,7 +235,11 @@ mod tests {
             ),
         ] {
             snapshot.server_version = Some(ServerVersion { git_version: version.to_owned() });
-            assert_eq!(said(&snapshot, &with(toleration)), [expected], "{version} {toleration}");
+            assert_eq!(
+                filter_results(&snapshot, &with(toleration)),
+                [expected],
+                "{version} {toleration}"
+            );
         }
     }
 
@@ -248,17 +256,21 @@ mod tests {
             ("{key: node.kubernetes.io/unschedulable, operator: Exists}", "fits"),
         ] {
             for text in [cordoned, later] {
-                assert_eq!(said(&cluster(text), &with(tolerations)), [expected], "{tolerations}");
+                assert_eq!(
+                    filter_results(&cluster(text), &with(tolerations)),
+                    [expected],
+                    "{tolerations}"
+                );
             }
         }
         let snapshot = cluster(cordoned);
         let mut placement = Placement::new(&snapshot);
         placement.uncordon(0.into());
-        assert_eq!(said_of(&placement, &with("")), ["fits"]);
+        assert_eq!(filter_results_on(&placement, &with("")), ["fits"]);
         let taint_alone = "node a {spec: {taints: [{key: node.kubernetes.io/unschedulable, \
             effect: NoSchedule}]}}";
         assert_eq!(
-            said(&cluster(taint_alone), &with("")),
+            filter_results(&cluster(taint_alone), &with("")),
             ["node(s) had untolerated taint(s): node.kubernetes.io/unschedulable:NoSchedule"]
         );
     }

@@ -97,12 +97,15 @@ pub(in crate::kubernetes) fn words(decision: Decision) -> String {
 }
 
 /// Returns the formatted decision for a pod on each node of a snapshot.
-pub(in crate::kubernetes) fn said(snapshot: &Snapshot, text: &str) -> Vec<String> {
-    said_of(&Placement::new(snapshot), text)
+pub(in crate::kubernetes) fn filter_results(snapshot: &Snapshot, text: &str) -> Vec<String> {
+    filter_results_on(&Placement::new(snapshot), text)
 }
 
 /// Returns the formatted decision for a pod on each node of a placement.
-pub(in crate::kubernetes) fn said_of(placement: &Placement<'_>, text: &str) -> Vec<String> {
+pub(in crate::kubernetes) fn filter_results_on(
+    placement: &Placement<'_>,
+    text: &str,
+) -> Vec<String> {
     let mut pod = pod(text);
     // Parsing moves `nodeName` out of the spec, but a template keeps it there.
     pod.spec.node_name = pod.node().map(str::to_owned);

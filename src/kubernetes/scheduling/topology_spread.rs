@@ -52,42 +52,42 @@ pub fn broken_spreads(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec
 /// Cache of node eligibility for spread constraints. It stays valid because a drain never changes
 /// node labels.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Eligibility {
+pub(super) struct EligibilityCache {
     /// Nodes that have each label key.
     labelled: HashMap<String, NodeSet>,
     /// Nodes that match each combination of node selector and required node affinity.
-    suiting: HashMap<(Shared<StringMap>, Option<NodeSelector>), NodeSet>,
+    matching_node_affinity: HashMap<(Shared<StringMap>, Option<NodeSelector>), NodeSet>,
     /// Number of distinct values of a label key within a node set.
     domains: HashMap<(String, NodeSet), usize>,
 }
 
 /// Maximum number of cached domain counts.
-const KEPT: usize = 4096;
+const MAX_CACHE_ENTRIES: usize = 4096;
 
 impl Placement<'_> {
-    fn those(&self, is: impl Fn(&NodeState<'_>) -> bool) -> NodeSet {
+    fn nodes_where(&self, is: impl Fn(&NodeState<'_>) -> bool) -> NodeSet {
         self.ids().filter(|node| is(&self.first.nodes[*node])).collect()
     }
 
     fn labelled(&self, key: &str) -> NodeSet {
         let mut known = self.first.eligibility.borrow_mut();
-        let nodes = || self.those(|node| node.node.metadata.labels.contains_key(key));
+        let nodes = || self.nodes_where(|node| node.node.metadata.labels.contains_key(key));
         known.labelled.entry(key.to_owned()).or_insert_with(nodes).clone()
     }
 
-    fn suiting(&self, spec: &PodSpec) -> NodeSet {
+    fn matching_node_affinity(&self, spec: &PodSpec) -> NodeSet {
         let required =
             &spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution;
         let mut known = self.first.eligibility.borrow_mut();
         let choice = LazyCell::new(|| NodeChoice::of(spec));
-        let nodes = || self.those(|node| choice.matches(node.node));
+        let nodes = || self.nodes_where(|node| choice.matches(node.node));
         let key = (spec.node_selector.clone(), required.clone());
-        known.suiting.entry(key).or_insert_with(nodes).clone()
+        known.matching_node_affinity.entry(key).or_insert_with(nodes).clone()
     }
 
     fn count_domains(&self, key: &str, nodes: &NodeSet) -> usize {
         let mut known = self.first.eligibility.borrow_mut();
-        if known.domains.len() >= KEPT {
+        if known.domains.len() >= MAX_CACHE_ENTRIES {
             known.domains.clear();
         }
         let count = || {
@@ -191,7 +191,7 @@ impl<'a> TopologySpread<'a> {
             nodes = nodes.split(&placement.labelled(&constraint.spec.topology_key)).1;
         }
         for constraint in &mut constraints {
-            constraint.admit(placement, &nodes, incoming);
+            constraint.select_eligible(placement, &nodes, incoming);
             constraint.count(placement, incoming.namespace);
             constraint.minimum = constraint.global_minimum();
         }
@@ -201,7 +201,7 @@ impl<'a> TopologySpread<'a> {
     /// Returns the counts of all constraints, or only of the violated ones if `broken` is set.
     pub(super) fn counts(&self, placement: &Placement<'_>, broken: bool) -> Vec<SpreadCounts> {
         let meant = self.constraints.iter().filter(|constraint| !broken || constraint.broken());
-        meant.map(|constraint| constraint.counted(placement)).collect()
+        meant.map(|constraint| constraint.to_counts(placement)).collect()
     }
 }
 
@@ -216,7 +216,7 @@ impl<'a> Filter<'a> for TopologySpread<'a> {
             let key = constraint.spec.topology_key.as_str();
             let domains = constraint.domains.iter();
             let full = domains.filter(|(_, count)| constraint.exceeded_by_one_more(**count));
-            sets.push(placement.in_domains(full.map(|(value, _)| (key, *value))));
+            sets.push(placement.nodes_in_domains(full.map(|(value, _)| (key, *value))));
             sets.push(placement.labelled(key));
         }
         Some(sets)
@@ -253,9 +253,14 @@ impl<'a> Constraint<'a> {
     ///
     /// By default, cordoned, tainted and NotReady nodes are eligible, so they can form an empty
     /// domain.
-    fn admit(&mut self, placement: &Placement<'a>, nodes: &NodeSet, incoming: &Incoming<'_>) {
+    fn select_eligible(
+        &mut self,
+        placement: &Placement<'a>,
+        nodes: &NodeSet,
+        incoming: &Incoming<'_>,
+    ) {
         self.eligible = match self.spec.node_affinity_policy.as_deref().unwrap_or("Honor") {
-            "Honor" => nodes.split(&placement.suiting(incoming.spec)).1,
+            "Honor" => nodes.split(&placement.matching_node_affinity(incoming.spec)).1,
             _ => nodes.clone(),
         };
         if self.spec.node_taints_policy.as_deref() == Some("Honor") {
@@ -301,7 +306,7 @@ impl<'a> Constraint<'a> {
     }
 
     /// Returns the counts, including empty domains.
-    fn counted(&self, placement: &Placement<'_>) -> SpreadCounts {
+    fn to_counts(&self, placement: &Placement<'_>) -> SpreadCounts {
         let key = &self.spec.topology_key;
         let domains = self
             .eligible
@@ -320,7 +325,7 @@ impl<'a> Constraint<'a> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{cluster, incoming, partial, pod, said};
+    use super::super::testing::{cluster, filter_results, incoming, partial, pod};
     use super::*;
     use crate::cluster::kinds::Kind;
     use crate::cluster::snapshot::Scope;
@@ -372,19 +377,22 @@ mod tests {
             ("labelSelector: {matchLabels: {app: y}}", ["fits", "fits", CORDONED]),
             ("labelSelector: {matchLabels: {app: z}}", ["fits", "fits", CORDONED]),
         ] {
-            assert_eq!(said(&cluster(DRAINED), &spread(extra)), expected, "{extra}");
+            assert_eq!(filter_results(&cluster(DRAINED), &spread(extra)), expected, "{extra}");
         }
         assert_eq!(
-            said(&cluster(DRAINED), &spread("").replace("maxSkew: 1", "maxSkew: 2")),
+            filter_results(&cluster(DRAINED), &spread("").replace("maxSkew: 1", "maxSkew: 2")),
             ["fits", "fits", CORDONED]
         );
         assert_eq!(
-            said(&cluster(DRAINED), &spread("").replace("DoNotSchedule", "ScheduleAnyway")),
+            filter_results(
+                &cluster(DRAINED),
+                &spread("").replace("DoNotSchedule", "ScheduleAnyway")
+            ),
             ["fits", "fits", CORDONED]
         );
         let tolerant = spread("nodeTaintsPolicy: Honor")
             .replace("spec: {", "spec: {tolerations: [{operator: Exists}], ");
-        assert_eq!(said(&cluster(DRAINED), &tolerant), [SKEWED, SKEWED, "fits"]);
+        assert_eq!(filter_results(&cluster(DRAINED), &tolerant), [SKEWED, SKEWED, "fits"]);
     }
 
     #[test]
@@ -394,14 +402,17 @@ mod tests {
                 {labels: {app: y}}}",
         );
         let selector = "labelSelector: {matchLabels: {app: y}}";
-        assert_eq!(said(&snapshot, &spread(selector)), [SKEWED, "fits"]);
+        assert_eq!(filter_results(&snapshot, &spread(selector)), [SKEWED, "fits"]);
         assert_eq!(
-            said(&snapshot, &spread(selector).replace("maxSkew: 1", "maxSkew: 2")),
+            filter_results(&snapshot, &spread(selector).replace("maxSkew: 1", "maxSkew: 2")),
             ["fits", "fits"]
         );
         let same = spread(selector)
             .replace("metadata: {labels: {app: x}}", "metadata: {labels: {app: y}}");
-        assert_eq!(said(&snapshot, &same.replace("maxSkew: 1", "maxSkew: 2")), [SKEWED, "fits"]);
+        assert_eq!(
+            filter_results(&snapshot, &same.replace("maxSkew: 1", "maxSkew: 2")),
+            [SKEWED, "fits"]
+        );
     }
 
     #[test]
@@ -416,13 +427,13 @@ mod tests {
         let other = "node(s) didn't match Pod's node affinity/selector";
         let select =
             |extra: &str| spread(extra).replace("spec: {", "spec: {nodeSelector: {zone: x}, ");
-        assert_eq!(said(&cluster(text), &select("")), ["fits", "fits", other]);
+        assert_eq!(filter_results(&cluster(text), &select("")), ["fits", "fits", other]);
         assert_eq!(
-            said(&cluster(text), &select("nodeAffinityPolicy: Honor")),
+            filter_results(&cluster(text), &select("nodeAffinityPolicy: Honor")),
             ["fits", "fits", other]
         );
         assert_eq!(
-            said(&cluster(text), &select("nodeAffinityPolicy: Ignore")),
+            filter_results(&cluster(text), &select("nodeAffinityPolicy: Ignore")),
             [SKEWED, SKEWED, other]
         );
     }
@@ -438,11 +449,14 @@ mod tests {
         ";
         let keyless = format!("{KEYLESS}zone");
         assert_eq!(
-            said(&cluster(text), &spread("").replace("topologyKey: host", "topologyKey: zone")),
+            filter_results(
+                &cluster(text),
+                &spread("").replace("topologyKey: host", "topologyKey: zone")
+            ),
             [SKEWED, SKEWED, "fits", &keyless]
         );
         assert_eq!(
-            said(
+            filter_results(
                 &cluster(text),
                 &spread("labelSelector: null").replace("topologyKey: host", "topologyKey: zone")
             ),
@@ -459,12 +473,15 @@ mod tests {
             pod d/1 @a {metadata: {labels: {app: x}}}
             pod d/2 @b {metadata: {labels: {app: x}}}
         ";
-        assert_eq!(said(&cluster(text), &spread("")), [SKEWED, SKEWED, "fits"]);
+        assert_eq!(filter_results(&cluster(text), &spread("")), [SKEWED, SKEWED, "fits"]);
         let second = "}, {maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule, \
             labelSelector: null";
         let both = spread("labelSelector: {matchLabels: {app: x}}")
             .replace("}]}}", &format!("{second}}}]}}}}"));
-        assert_eq!(said(&cluster(text), &both), ["fits", "fits", &format!("{KEYLESS}zone")]);
+        assert_eq!(
+            filter_results(&cluster(text), &both),
+            ["fits", "fits", &format!("{KEYLESS}zone")]
+        );
     }
 
     #[test]
@@ -472,7 +489,7 @@ mod tests {
         let text = "node a {spec: {taints: [{key: k, effect: NoSchedule}]}}";
         let nowhere = spread("nodeTaintsPolicy: Honor");
         assert_eq!(
-            said(&cluster(text), &nowhere),
+            filter_results(&cluster(text), &nowhere),
             ["node(s) had untolerated taint(s): k:NoSchedule"]
         );
         assert_eq!(
@@ -500,7 +517,7 @@ mod tests {
     }
 
     #[test]
-    fn unread_pods_leave_counts_open() {
+    fn unread_pods_give_unknown_counts() {
         let mut snapshot = partial(DRAINED);
         snapshot.objects.cover(Kind::Node, Scope::Cluster, Ok(()));
         let unknown = "? how the pods are spread: pods in namespace d were not read";

@@ -3,7 +3,7 @@
 //! `k8s.io/component-helpers/storage/volume/pv_helpers.go`, FindMatchingVolume).
 
 use super::volumes::class_name_of_volume;
-use super::{Decision, NodeState, Placement, Plugin, Undecided, first};
+use super::{Decision, NodeState, Placement, Plugin, Undecided, combine};
 use crate::cluster::objects::{
     PersistentVolume, PersistentVolumeClaim, PersistentVolumeClaimSpec, ResourceList, StorageClass,
     TopologySelectorTerm,
@@ -30,7 +30,7 @@ const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 const FILESYSTEM: &str = "Filesystem";
 
 /// An unbound claim with `WaitForFirstConsumer` binding.
-pub(super) struct Delayed<'a> {
+pub(super) struct DelayedClaim<'a> {
     /// Description of the claim for messages.
     name: String,
     claim: Option<&'a PersistentVolumeClaim>,
@@ -41,7 +41,7 @@ pub(super) struct Delayed<'a> {
     users: Vec<&'a str>,
 }
 
-impl<'a> Delayed<'a> {
+impl<'a> DelayedClaim<'a> {
     /// Wraps an existing claim.
     pub(super) fn of_claim(
         placement: &Placement<'a>,
@@ -101,7 +101,7 @@ impl<'a> Delayed<'a> {
             None => {}
         }
         match snapshot.volumes.all() {
-            Ok(volumes) => match self.matching(volumes, node, chosen) {
+            Ok(volumes) => match self.find_matching_volume(volumes, node, chosen) {
                 Some(volume) => {
                     chosen.push(&volume.metadata.name);
                     Decision::Fits
@@ -120,7 +120,7 @@ impl<'a> Delayed<'a> {
 
     /// Returns the volume pre-bound to the claim, or else the smallest matching volume that is
     /// accessible from the node.
-    fn matching(
+    fn find_matching_volume(
         &self,
         volumes: &'a [PersistentVolume],
         node: &NodeState<'_>,
@@ -128,7 +128,7 @@ impl<'a> Delayed<'a> {
     ) -> Option<&'a PersistentVolume> {
         let possible = |volume: &&PersistentVolume| {
             !chosen.contains(&volume.metadata.name.as_str())
-                && (volume.spec.claim_ref.is_none() || self.kept(volume))
+                && (volume.spec.claim_ref.is_none() || self.is_prebound(volume))
                 && storage(&volume.spec.capacity) >= self.size()
                 && volume.spec.volume_mode.as_deref().unwrap_or(FILESYSTEM)
                     == self.spec.volume_mode.as_deref().unwrap_or(FILESYSTEM)
@@ -140,10 +140,10 @@ impl<'a> Delayed<'a> {
             .iter()
             .filter(|volume| class_name_of_volume(volume) == self.class.metadata.name)
             .filter(possible);
-        let kept = volumes.clone().find(|volume| self.kept(volume));
+        let prebound = volumes.clone().find(|volume| self.is_prebound(volume));
         // A pre-bound volume is the only candidate, even if this node cannot access it.
-        if kept.is_some() {
-            return kept.filter(|volume| reaches(volume, node));
+        if prebound.is_some() {
+            return prebound.filter(|volume| is_accessible(volume, node));
         }
         let suits = |volume: &&PersistentVolume| {
             volume.status.phase == "Available"
@@ -153,13 +153,13 @@ impl<'a> Delayed<'a> {
                     .as_ref()
                     .is_none_or(|selector| matches(selector, &volume.metadata.labels))
                 && self.spec.access_modes.iter().all(|mode| volume.spec.access_modes.contains(mode))
-                && reaches(volume, node)
+                && is_accessible(volume, node)
         };
         volumes.filter(suits).min_by_key(|volume| storage(&volume.spec.capacity))
     }
 
     /// Returns whether a volume is pre-bound to the claim (IsVolumeBoundToClaim).
-    fn kept(&self, volume: &PersistentVolume) -> bool {
+    fn is_prebound(&self, volume: &PersistentVolume) -> bool {
         match (&volume.spec.claim_ref, self.claim) {
             (Some(reference), Some(claim)) => {
                 reference.name == claim.metadata.name
@@ -176,7 +176,7 @@ impl<'a> Delayed<'a> {
         let provisioner = self.class.provisioner.as_str();
         if provisioner.is_empty()
             || provisioner == NO_PROVISIONER
-            || !allowed(&self.class.allowed_topologies, node)
+            || !topology_allows(&self.class.allowed_topologies, node)
         {
             return PLUGIN.refuses(NOTHING_TO_BIND);
         }
@@ -209,14 +209,14 @@ fn storage(resources: &ResourceList) -> Option<Quantity> {
 
 /// Returns whether a volume's node affinity matches the node. Upstream checks only the node's
 /// labels, not its name (CheckNodeAffinity).
-pub(super) fn reaches(volume: &PersistentVolume, node: &NodeState<'_>) -> bool {
+pub(super) fn is_accessible(volume: &PersistentVolume, node: &NodeState<'_>) -> bool {
     let required = volume.spec.node_affinity.required.as_ref();
     required.is_none_or(|required| matches_node_labels(required, "", &node.node.metadata.labels))
 }
 
 /// Returns whether a class's `allowedTopologies` include the node
 /// (`pkg/apis/core/v1/helper/helpers.go`, MatchTopologySelectorTerms).
-fn allowed(terms: &[TopologySelectorTerm], node: &NodeState<'_>) -> bool {
+fn topology_allows(terms: &[TopologySelectorTerm], node: &NodeState<'_>) -> bool {
     let labels = &node.node.metadata.labels;
     terms.is_empty()
         || terms.iter().any(|term| {
@@ -234,19 +234,19 @@ fn allowed(terms: &[TopologySelectorTerm], node: &NodeState<'_>) -> bool {
 pub(super) fn filter<'a>(
     snapshot: &'a Snapshot,
     bound: &[&PersistentVolume],
-    delayed: &[Delayed<'a>],
+    delayed: &[DelayedClaim<'a>],
     node: &NodeState<'_>,
 ) -> Decision {
-    if bound.iter().any(|volume| !reaches(volume, node)) {
+    if bound.iter().any(|volume| !is_accessible(volume, node)) {
         return PLUGIN.refuses(NODE_CONFLICT);
     }
     let mut chosen = Vec::new();
-    first(delayed.iter().map(|delayed| delayed.filter(snapshot, node, &mut chosen)))
+    combine(delayed.iter().map(|delayed| delayed.filter(snapshot, node, &mut chosen)))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{cluster, pod, said, without};
+    use super::super::testing::{cluster, filter_results, pod, without};
     use crate::cluster::kinds::Kind;
 
     const POD: &str = "{spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: c}}]}}";
@@ -298,12 +298,12 @@ mod tests {
             let snapshot =
                 cluster(&format!("node a\nnode b {{spec: {{unschedulable: true}}}}\n{objects}"));
             let last = if words == "fits" { "node(s) were unschedulable" } else { words };
-            assert_eq!(said(&snapshot, POD), [words, last], "{objects}");
+            assert_eq!(filter_results(&snapshot, POD), [words, last], "{objects}");
         }
     }
 
     #[test]
-    fn a_bound_volume_is_reached_by_the_labels_of_a_node() {
+    fn bound_volume_affinity_matches_only_node_labels() {
         for (affinity, expected) in [
             (String::new(), ["fits", "fits"]),
             (required(IN_X), ["fits", AFFINITY]),
@@ -321,12 +321,12 @@ mod tests {
                 "claim d/c {{metadata: {{annotations: {{pv.kubernetes.io/bind-completed: \
                     'yes'}}}}, spec: {{volumeName: p}}}}\nvolume p {{spec: {{{affinity}}}}}"
             ));
-            assert_eq!(said(&cluster(&text), POD), expected, "{affinity}");
+            assert_eq!(filter_results(&cluster(&text), POD), expected, "{affinity}");
         }
     }
 
     #[test]
-    fn a_claim_that_waits_for_its_pod() {
+    fn wait_for_first_consumer_claims() {
         let in_y = "allowedTopologies: [{matchLabelExpressions: [{key: zone, values: [y]}]}]";
         let claim = "claim d/c {spec: {storageClassName: s, resources: {requests: {storage: \
             2Gi}}, accessModes: [ReadWriteOnce]}}";
@@ -406,7 +406,7 @@ mod tests {
                 [NOTHING, NOTHING],
             ),
         ] {
-            assert_eq!(said(&cluster(&zoned(&objects)), POD), expected, "{objects}");
+            assert_eq!(filter_results(&cluster(&zoned(&objects)), POD), expected, "{objects}");
         }
     }
 
@@ -422,9 +422,15 @@ mod tests {
                 "\nvolume {name} {{spec: {{storageClassName: s}}, status: {{phase: Available}}}}"
             )
         };
-        assert_eq!(said(&cluster(&format!("node a\n{claims}{}", volume("p"))), two), [NOTHING]);
         assert_eq!(
-            said(&cluster(&format!("node a\n{claims}{}{}", volume("p"), volume("q"))), two),
+            filter_results(&cluster(&format!("node a\n{claims}{}", volume("p"))), two),
+            [NOTHING]
+        );
+        assert_eq!(
+            filter_results(
+                &cluster(&format!("node a\n{claims}{}{}", volume("p"), volume("q"))),
+                two
+            ),
             ["fits"]
         );
         // The smaller claim leaves the larger volume for the other claim.
@@ -439,7 +445,7 @@ mod tests {
             "claim d/e {spec: {resources: {requests: {storage: 2Gi}}, ",
         );
         assert_eq!(
-            said(
+            filter_results(
                 &cluster(&format!("node a\n{large}{}{}", sized("p", "2Gi"), sized("q", "1Gi"))),
                 two
             ),
@@ -448,16 +454,16 @@ mod tests {
     }
 
     #[test]
-    fn a_claim_that_another_pod_has_taken_somewhere_is_bound_by_then() {
+    fn claim_used_by_a_scheduled_pod_is_treated_as_bound() {
         let text = "claim d/c {spec: {storageClassName: s}}\nclass s {provisioner: p.example, \
             volumeBindingMode: WaitForFirstConsumer}\npod d/1 @a {spec: {volumes: [{name: v, \
             persistentVolumeClaim: {claimName: c}}]}}";
         let expected = ["fits", "? where the volume that is made for claim c can be used"];
-        assert_eq!(said(&cluster(&zoned(text)), POD), expected);
+        assert_eq!(filter_results(&cluster(&zoned(text)), POD), expected);
     }
 
     #[test]
-    fn a_claim_of_its_own_is_made_anew() {
+    fn ephemeral_claim_is_created_for_the_new_pod() {
         let ephemeral = |spec: &str| {
             format!(
                 "{{spec: {{volumes: [{{name: v, ephemeral: {{volumeClaimTemplate: {{spec: \
@@ -470,37 +476,40 @@ mod tests {
         let snapshot = cluster(&zoned(classes));
         let unknown = "? where volume v can be used: its new claim is bound immediately, to a volume \
             that does not exist yet";
-        assert_eq!(said(&snapshot, &ephemeral("storageClassName: later")), [NOTHING, "fits"]);
-        assert_eq!(said(&snapshot, &ephemeral("storageClassName: now")), [unknown; 2]);
-        assert_eq!(said(&snapshot, &ephemeral("")), [unknown; 2]);
+        assert_eq!(
+            filter_results(&snapshot, &ephemeral("storageClassName: later")),
+            [NOTHING, "fits"]
+        );
+        assert_eq!(filter_results(&snapshot, &ephemeral("storageClassName: now")), [unknown; 2]);
+        assert_eq!(filter_results(&snapshot, &ephemeral("")), [unknown; 2]);
         let default = classes.replace(
             "class later {",
             "class later {metadata: {annotations: {storageclass.kubernetes.io/is-default-class: \
                 'true'}}, ",
         );
-        assert_eq!(said(&cluster(&zoned(&default)), &ephemeral("")), [NOTHING, "fits"]);
+        assert_eq!(filter_results(&cluster(&zoned(&default)), &ephemeral("")), [NOTHING, "fits"]);
         // A StatefulSet pod reuses its claim if that exists.
         let named = ephemeral("storageClassName: later")
             .replace("{name: v,", "{name: v, persistentVolumeClaim: {claimName: v-0},");
-        assert_eq!(said(&snapshot, &named), [NOTHING, "fits"]);
+        assert_eq!(filter_results(&snapshot, &named), [NOTHING, "fits"]);
         let there = format!(
             "{classes}\nclaim d/v-0 {{spec: {{volumeName: p}}, status: {{phase: Bound}}}}\nvolume \
                 p {{spec: {{{}}}}}",
             required(IN_X)
         );
-        assert_eq!(said(&cluster(&zoned(&there)), &named), ["fits", AFFINITY]);
+        assert_eq!(filter_results(&cluster(&zoned(&there)), &named), ["fits", AFFINITY]);
         let going = there.replace(
             "claim d/v-0 {",
             "claim d/v-0 {metadata: {deletionTimestamp: 2026-01-01T00:00:00Z}, ",
         );
         assert_eq!(
-            said(&cluster(&zoned(&going)), &named),
+            filter_results(&cluster(&zoned(&going)), &named),
             ["? when claim v-0, which is being deleted, is recreated"; 2]
         );
     }
 
     #[test]
-    fn a_pod_that_waits_already_has_its_own_claim() {
+    fn pending_pod_uses_its_existing_ephemeral_claim() {
         let spec = "spec: {volumes: [{name: v, ephemeral: {volumeClaimTemplate: {spec: \
             {storageClassName: now}}}}]}";
         let text = zoned(&format!(
@@ -509,7 +518,7 @@ mod tests {
             required(IN_X)
         ));
         let snapshot = cluster(&text);
-        let waiting = snapshot.pods.find("d", "w").unwrap();
+        let pending_pod = snapshot.pods.find("d", "w").unwrap();
         let placement = super::Placement::new(&snapshot);
         let decide = |pod| -> Vec<String> {
             super::super::decide(&placement, &super::super::testing::incoming(pod))
@@ -517,7 +526,7 @@ mod tests {
                 .map(super::super::testing::words)
                 .collect()
         };
-        assert_eq!(decide(waiting), ["fits", AFFINITY]);
+        assert_eq!(decide(pending_pod), ["fits", AFFINITY]);
         assert!(
             decide(&pod(&format!("{{{spec}}}")))[0]
                 .starts_with("? where volume v can be used: its new claim")
@@ -525,7 +534,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_not_read_is_unknown_for_those_who_use_it() {
+    fn unread_storage_affects_only_pods_that_use_it() {
         let bound = "node a\nclaim d/c {spec: {volumeName: p}, status: {phase: Bound}}";
         let unbound = "node a\nclaim d/c {spec: {storageClassName: s}}\nclass s {provisioner: \
             p.example, volumeBindingMode: WaitForFirstConsumer}";
@@ -560,8 +569,8 @@ mod tests {
                 }
                 _ => without(&[kind], text),
             };
-            assert_eq!(said(&snapshot, POD), [expected], "{text} without {kind}");
-            assert_eq!(said(&snapshot, "{}"), ["fits"]);
+            assert_eq!(filter_results(&snapshot, POD), [expected], "{text} without {kind}");
+            assert_eq!(filter_results(&snapshot, "{}"), ["fits"]);
         }
     }
 }

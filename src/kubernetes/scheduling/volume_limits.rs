@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use super::volumes::{class_name, class_of_new, waiting};
+use super::volumes::{class_name, class_of_new_claim, pending_pod};
 use super::{Decision, Incoming, NodeState, Plugin, Undecided};
 use crate::cluster::objects::{CsiNodeDriver, PersistentVolume, StorageClass, Volume};
 use crate::cluster::snapshot::{NotRead, Snapshot};
-use crate::kubernetes::versions::DRIVERS_MUST_BE_THERE;
+use crate::kubernetes::versions::CSI_DRIVER_REQUIRED_ON_NODE;
 
 const PLUGIN: Plugin = Plugin::new("NodeVolumeLimits").for_volumes();
 
@@ -48,7 +48,7 @@ pub fn driver(volume: &PersistentVolume) -> Option<&str> {
 }
 
 /// Resolves a pod's volume to an attachable volume, or `None` if it needs no attachment.
-fn attached<'a>(
+fn attachable_volume<'a>(
     snapshot: &'a Snapshot,
     namespace: &str,
     pod: &str,
@@ -58,7 +58,7 @@ fn attached<'a>(
     let name = match (&volume.persistent_volume_claim, template) {
         (Some(claim), _) => claim.claim_name.clone(),
         (None, Some(_)) => format!("{pod}-{}", volume.name),
-        (None, None) => return Ok(inline(volume)),
+        (None, None) => return Ok(inline_disk(volume)),
     };
     let of_class = |class: Option<&'a StorageClass>| {
         let provisioner =
@@ -72,7 +72,7 @@ fn attached<'a>(
     let claim = snapshot.claims.get(namespace, &name)?;
     let Some(claim) = claim else {
         return match template {
-            Some(template) => class_of_new(snapshot, template).map(of_class),
+            Some(template) => class_of_new_claim(snapshot, template).map(of_class),
             None => Ok(None),
         };
     };
@@ -97,7 +97,7 @@ fn handle(volume: &PersistentVolume) -> String {
 }
 
 /// Resolves an in-tree disk that is declared inline in the pod.
-fn inline(volume: &Volume) -> Option<Attached<'static>> {
+fn inline_disk(volume: &Volume) -> Option<Attached<'static>> {
     let ids = [
         volume.aws_elastic_block_store.as_ref().map(|disk| &disk.volume_id),
         volume.gce_persistent_disk.as_ref().map(|disk| &disk.pd_name),
@@ -131,10 +131,10 @@ impl<'a> Limits<'a> {
         }
         // Only ephemeral claims are named after the pod, so skip the full pod scan without them.
         let made = incoming.spec.volumes.iter().any(|volume| volume.ephemeral.is_some());
-        let pod = made.then(|| waiting(snapshot, incoming)).flatten();
+        let pod = made.then(|| pending_pod(snapshot, incoming)).flatten();
         let pod = pod.map_or("", |pod| &pod.metadata.name);
         for volume in &incoming.spec.volumes {
-            match attached(snapshot, incoming.namespace, pod, volume) {
+            match attachable_volume(snapshot, incoming.namespace, pod, volume) {
                 Ok(volume) => limits.wanted.extend(volume),
                 Err(missing) => limits.unknown = Some(missing),
             }
@@ -149,9 +149,9 @@ impl<'a> Limits<'a> {
 
     /// Returns whether the driver opts in to keeping pods off nodes that lack it
     /// (checkCSIDriverOnNode).
-    fn must_be_there(&self, driver: &str) -> bool {
+    fn requires_installed_driver(&self, driver: &str) -> bool {
         let driver = self.snapshot.csi_drivers.find("", driver);
-        DRIVERS_MUST_BE_THERE.holds(self.snapshot)
+        CSI_DRIVER_REQUIRED_ON_NODE.holds(self.snapshot)
             && driver.is_some_and(|driver| driver.spec.prevent_pod_scheduling_if_missing)
     }
 
@@ -162,17 +162,16 @@ impl<'a> Limits<'a> {
             return Decision::Fits;
         }
         let what = format!("how many volumes node {} takes", node.name());
-        let not_told = |missing: &NotRead| Decision::Unknown(Undecided::unread(&what, missing));
+        let unknown_without =
+            |missing: &NotRead| Decision::Unknown(Undecided::unread(&what, missing));
         let drivers = match self.snapshot.csi_nodes.get("", node.name()) {
             Ok(Some(drivers)) => &drivers.spec.drivers[..],
             Ok(None) => &[],
-            Err(missing) => return not_told(&missing),
+            Err(missing) => return unknown_without(&missing),
         };
-        if let Some(missing) = self
-            .wanted
-            .iter()
-            .find(|(driver, _)| self.must_be_there(driver) && !registered(drivers, driver))
-        {
+        if let Some(missing) = self.wanted.iter().find(|(driver, _)| {
+            self.requires_installed_driver(driver) && !registered(drivers, driver)
+        }) {
             return PLUGIN
                 .refuses(format!("{} CSI driver is not installed on the node", missing.0));
         }
@@ -189,7 +188,7 @@ impl<'a> Limits<'a> {
         let mut unread = self.unknown.clone();
         for occupant in node.occupants() {
             for volume in &occupant.spec.volumes {
-                match attached(self.snapshot, occupant.namespace, occupant.name, volume) {
+                match attachable_volume(self.snapshot, occupant.namespace, occupant.name, volume) {
                     Ok(volume) => there.extend(volume),
                     Err(missing) => unread = Some(missing),
                 }
@@ -206,11 +205,11 @@ impl<'a> Limits<'a> {
             return PLUGIN.refuses_for_pods(TOO_MANY);
         }
         if let Some(missing) = unread {
-            return not_told(&missing);
+            return unknown_without(&missing);
         }
         let attachments = match self.snapshot.volume_attachments.all() {
             Ok(attachments) => attachments,
-            Err(missing) => return not_told(&missing),
+            Err(missing) => return unknown_without(&missing),
         };
         let mut with = all.clone();
         for attachment in
@@ -240,7 +239,7 @@ fn registered(drivers: &[CsiNodeDriver], name: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{cluster, said, without};
+    use super::super::testing::{cluster, filter_results, without};
     use super::*;
     use crate::cluster::kinds::Kind;
 
@@ -265,7 +264,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_takes_so_many_volumes_of_a_driver() {
+    fn enforces_per_driver_volume_limits() {
         let two = node("{name: x.example, allocatable: {count: 2}}, {name: y.example}");
         let own = volume("c", "x.example");
         let others =
@@ -317,7 +316,7 @@ mod tests {
                 TOO_MANY,
             ),
         ] {
-            assert_eq!(said(&cluster(&text), POD), [expected], "{text}");
+            assert_eq!(filter_results(&cluster(&text), POD), [expected], "{text}");
         }
         // Inline volumes count too.
         let inline = |id: &str| {
@@ -327,14 +326,14 @@ mod tests {
         };
         let one = node("{name: ebs.csi.aws.com, allocatable: {count: 1}}")
             + &format!("pod d/1 @a {}", inline("p"));
-        assert_eq!(said(&cluster(&one), &inline("q")), [TOO_MANY]);
+        assert_eq!(filter_results(&cluster(&one), &inline("q")), [TOO_MANY]);
         // Shareable disks still count as attachments.
         let azure = |uri: &str| {
             format!("{{spec: {{volumes: [{{name: v, azureDisk: {{diskURI: {uri}}}}}]}}}}")
         };
         let one = node("{name: disk.csi.azure.com, allocatable: {count: 1}}")
             + &format!("pod d/1 @a {}", azure("p"));
-        assert_eq!(said(&cluster(&one), &azure("q")), [TOO_MANY]);
+        assert_eq!(filter_results(&cluster(&one), &azure("q")), [TOO_MANY]);
     }
 
     #[test]
@@ -355,7 +354,7 @@ mod tests {
             let mut read = cluster(&(text.clone() + &volume("c", "x.example")));
             read.server_version =
                 Some(crate::cluster::snapshot::ServerVersion { git_version: version.to_owned() });
-            assert_eq!(said(&read, POD), [expected], "{version} {text}");
+            assert_eq!(filter_results(&read, POD), [expected], "{version} {text}");
         }
     }
 
@@ -365,15 +364,15 @@ mod tests {
         let one = node("{name: x.example, allocatable: {count: 1}}");
         let ephemeral = "{spec: {volumes: [{name: v, ephemeral: {volumeClaimTemplate: {spec: \
             {storageClassName: s}}}}]}}";
-        assert_eq!(said(&cluster(&format!("{one}{class}")), ephemeral), ["fits"]);
+        assert_eq!(filter_results(&cluster(&format!("{one}{class}")), ephemeral), ["fits"]);
         assert_eq!(
-            said(&cluster(&format!("{one}{class}pod d/1 @a {ephemeral}")), ephemeral),
+            filter_results(&cluster(&format!("{one}{class}pod d/1 @a {ephemeral}")), ephemeral),
             [TOO_MANY]
         );
         let zero = node("{name: x.example, allocatable: {count: 0}}");
-        assert_eq!(said(&cluster(&format!("{zero}{class}")), ephemeral), [TOO_MANY]);
+        assert_eq!(filter_results(&cluster(&format!("{zero}{class}")), ephemeral), [TOO_MANY]);
         assert_eq!(
-            said(
+            filter_results(
                 &cluster(&format!("{zero}{class}claim d/c {{spec: {{storageClassName: s}}}}")),
                 POD
             ),
@@ -382,30 +381,36 @@ mod tests {
     }
 
     #[test]
-    fn what_was_not_read_matters_only_where_there_is_a_limit() {
+    fn unread_objects_matter_only_with_a_limit() {
         let own = volume("c", "x.example");
         let limited = node("{name: x.example, allocatable: {count: 2}}") + &own;
         let unknown = |kind: &str| format!("? how many volumes node a takes: {kind} were not read");
         assert_eq!(
-            said(&without(&[Kind::CsiNode], &format!("node a\n{own}")), POD),
+            filter_results(&without(&[Kind::CsiNode], &format!("node a\n{own}")), POD),
             [unknown("csinodes.storage.k8s.io")]
         );
         assert_eq!(
-            said(&without(&[Kind::VolumeAttachment], &limited), POD),
+            filter_results(&without(&[Kind::VolumeAttachment], &limited), POD),
             [unknown("volumeattachments.storage.k8s.io")]
         );
         assert_eq!(
-            said(&without(&[Kind::VolumeAttachment], &(node("{name: x.example}") + &own)), POD),
+            filter_results(
+                &without(&[Kind::VolumeAttachment], &(node("{name: x.example}") + &own)),
+                POD
+            ),
             ["fits"]
         );
         let others = format!("{limited}{}", user("1", "d"));
         assert_eq!(
-            said(&without(&[Kind::PersistentVolumeClaim], &others), POD),
+            filter_results(&without(&[Kind::PersistentVolumeClaim], &others), POD),
             [unknown("persistentvolumeclaims in namespace d")]
         );
         // Not a volume of a driver.
         let local = "node a\nclaim d/c {spec: {volumeName: c}, status: {phase: Bound}}\nvolume c \
             {spec: {local: {path: /x}}}";
-        assert_eq!(said(&without(&[Kind::CsiNode, Kind::VolumeAttachment], local), POD), ["fits"]);
+        assert_eq!(
+            filter_results(&without(&[Kind::CsiNode, Kind::VolumeAttachment], local), POD),
+            ["fits"]
+        );
     }
 }

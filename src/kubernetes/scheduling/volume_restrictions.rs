@@ -85,13 +85,13 @@ fn conflict(one: &Volume, other: &Volume) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{cluster, said, without};
+    use super::super::testing::{cluster, filter_results, without};
     use super::*;
     use crate::cluster::kinds::Kind;
     use crate::cluster::snapshot::Scope;
 
     #[test]
-    fn a_disk_is_used_by_one_pod_of_a_node() {
+    fn pods_on_one_node_cannot_share_a_disk() {
         for (there, wanted, fits) in [
             ("gcePersistentDisk: {pdName: x}", "gcePersistentDisk: {pdName: x}", false),
             ("gcePersistentDisk: {pdName: x}", "gcePersistentDisk: {pdName: y}", true),
@@ -122,7 +122,10 @@ mod tests {
             let snapshot = cluster(&format!(
                 "node a\nnode b\npod d/1 @a {{spec: {{volumes: [{{name: v, {there}}}]}}}}"
             ));
-            let found = said(&snapshot, &format!("{{spec: {{volumes: [{{name: v, {wanted}}}]}}}}"));
+            let found = filter_results(
+                &snapshot,
+                &format!("{{spec: {{volumes: [{{name: v, {wanted}}}]}}}}"),
+            );
             assert_eq!(
                 found,
                 [if fits { "fits" } else { DISK_CONFLICT }, "fits"],
@@ -132,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn a_claim_for_one_pod_is_held_by_any_unfinished_one_that_has_a_node() {
+    fn read_write_once_pod_claim_is_held_by_any_scheduled_unfinished_pod() {
         let wanted = "{spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: c}}]}}";
         let claim = |modes: &str| {
             format!(
@@ -160,7 +163,7 @@ mod tests {
         ] {
             let snapshot = cluster(&format!("node a\nnode b\n{}{other}", claim(modes)));
             assert_eq!(
-                said(&snapshot, wanted),
+                filter_results(&snapshot, wanted),
                 [if fits { "fits" } else { IN_USE }; 2],
                 "{modes} {other}"
             );
@@ -169,7 +172,7 @@ mod tests {
             without(&[Kind::Pod], &format!("node a\n{}", claim("[ReadWriteOncePod]")));
         snapshot.objects.cover(Kind::Pod, Scope::Node("a".to_owned()), Ok(()));
         assert_eq!(
-            said(&snapshot, wanted),
+            filter_results(&snapshot, wanted),
             ["? whether another pod uses claim c: pods in namespace d were not read"]
         );
     }

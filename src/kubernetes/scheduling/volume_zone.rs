@@ -47,7 +47,7 @@ pub(super) fn filter(volumes: &[&PersistentVolume], node: &NodeState<'_>) -> Dec
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{cluster, said};
+    use super::super::testing::{cluster, filter_results};
     use super::*;
 
     #[test]
@@ -71,7 +71,7 @@ mod tests {
                     p}}, status: {{phase: Bound}}}}\nvolume p {{metadata: {{labels: \
                     {{{volume}}}}}}}"
             ));
-            let found = said(
+            let found = filter_results(
                 &snapshot,
                 "{spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: c}}]}}",
             );

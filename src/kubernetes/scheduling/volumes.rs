@@ -2,11 +2,11 @@
 //! plugins does (`pkg/scheduler/framework/plugins/{volumerestrictions,volumebinding,volumezone}`).
 //! The per-node checks are in one file per plugin.
 
-use super::volume_binding::{self, Delayed};
+use super::volume_binding::{self, DelayedClaim};
 use super::volume_limits::{Limits, driver};
 use super::volume_restrictions::Restrictions;
 use super::{
-    Decision, Filter, Incoming, NodeSet, NodeState, Placement, Undecided, first, volume_zone,
+    Decision, Filter, Incoming, NodeSet, NodeState, Placement, Undecided, combine, volume_zone,
 };
 use crate::cluster::objects::{
     PersistentVolume, PersistentVolumeClaim, PersistentVolumeClaimSpec, Pod, StorageClass, Volume,
@@ -15,10 +15,10 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 
 /// Legacy annotation for the storage class name (`k8s.io/api/core/v1/types.go`,
 /// BetaStorageClassAnnotation).
-const CLASS: &str = "volume.beta.kubernetes.io/storage-class";
+const CLASS_ANNOTATION: &str = "volume.beta.kubernetes.io/storage-class";
 
 /// Annotations that mark the default StorageClass (`pkg/volume/util/storageclass.go`).
-const DEFAULT_CLASS: [&str; 2] = [
+const DEFAULT_CLASS_ANNOTATIONS: [&str; 2] = [
     "storageclass.kubernetes.io/is-default-class",
     "storageclass.beta.kubernetes.io/is-default-class",
 ];
@@ -32,17 +32,17 @@ const UNBOUND: &str = "pod has unbound immediate PersistentVolumeClaims";
 /// Returns a claim's storage class name (GetPersistentVolumeClaimClass).
 pub(super) fn class_name(claim: &PersistentVolumeClaim) -> &str {
     let own = claim.spec.storage_class_name.as_deref();
-    claim.metadata.annotations.text(CLASS).or(own).unwrap_or_default()
+    claim.metadata.annotations.text(CLASS_ANNOTATION).or(own).unwrap_or_default()
 }
 
 /// Returns a volume's storage class name (GetPersistentVolumeClass).
 pub(super) fn class_name_of_volume(volume: &PersistentVolume) -> &str {
-    volume.metadata.annotations.text(CLASS).unwrap_or(&volume.spec.storage_class_name)
+    volume.metadata.annotations.text(CLASS_ANNOTATION).unwrap_or(&volume.spec.storage_class_name)
 }
 
 /// Returns the class of a claim that is yet to be created. If it names none, that is the newest
 /// default class (`pkg/volume/util/storageclass.go`, GetDefaultClass).
-pub(super) fn class_of_new<'a>(
+pub(super) fn class_of_new_claim<'a>(
     snapshot: &'a Snapshot,
     spec: &PersistentVolumeClaimSpec,
 ) -> Result<Option<&'a StorageClass>, NotRead> {
@@ -51,7 +51,9 @@ pub(super) fn class_of_new<'a>(
     }
     let default = |class: &&StorageClass| {
         let annotations = &class.metadata.annotations;
-        DEFAULT_CLASS.iter().any(|key| annotations.get(*key).is_some_and(|value| value == "true"))
+        DEFAULT_CLASS_ANNOTATIONS
+            .iter()
+            .any(|key| annotations.get(*key).is_some_and(|value| value == "true"))
     };
     let classes = snapshot.storage_classes.all()?.iter().filter(default);
     Ok(classes.rev().max_by_key(|class| class.metadata.creation_timestamp))
@@ -67,34 +69,34 @@ pub(super) fn bound(claim: &PersistentVolumeClaim) -> bool {
 
 /// Returns the unscheduled snapshot pod that `incoming` refers to, or `None` if it comes from a
 /// template and has no name yet.
-pub(super) fn waiting<'a>(snapshot: &'a Snapshot, incoming: &Incoming<'a>) -> Option<&'a Pod> {
+pub(super) fn pending_pod<'a>(snapshot: &'a Snapshot, incoming: &Incoming<'a>) -> Option<&'a Pod> {
     let pods = snapshot.pods.seen().iter();
     pods.filter(|pod| pod.node().is_none())
         .find(|pod| std::ptr::eq(&raw const *pod.spec, std::ptr::from_ref(incoming.spec)))
 }
 
 /// The claim behind a pod's volume.
-enum Source<'a> {
+enum ClaimLookup<'a> {
     /// An existing claim.
     Claim(&'a PersistentVolumeClaim),
     /// A claim that will be created for the pod.
-    Made(&'a PersistentVolumeClaimSpec),
+    New(&'a PersistentVolumeClaimSpec),
     /// A claim that does not exist. Holds the scheduler's message.
     Missing(String),
     /// A claim whose state is unknown.
     Unknown(Undecided),
 }
 
-impl<'a> Source<'a> {
+impl<'a> ClaimLookup<'a> {
     /// Resolves a volume's claim, or returns `None` if it has none.
     fn of(snapshot: &'a Snapshot, incoming: &Incoming<'a>, volume: &'a Volume) -> Option<Self> {
         let template =
             volume.ephemeral.as_ref().map(|ephemeral| &ephemeral.volume_claim_template.spec);
         let name = match (&volume.persistent_volume_claim, template) {
             (Some(claim), _) => claim.claim_name.clone(),
-            (None, Some(template)) => match waiting(snapshot, incoming) {
+            (None, Some(template)) => match pending_pod(snapshot, incoming) {
                 Some(pod) => format!("{}-{}", pod.metadata.name, volume.name),
-                None => return Some(Self::Made(template)),
+                None => return Some(Self::New(template)),
             },
             (None, None) => return None,
         };
@@ -103,7 +105,7 @@ impl<'a> Source<'a> {
                 format!("where volume {} can be used", volume.name),
                 &missing,
             )),
-            (Ok(None), Some(template)) => Self::Made(template),
+            (Ok(None), Some(template)) => Self::New(template),
             (Ok(None), None) => Self::Missing(format!("persistentvolumeclaim {name:?} not found")),
             // The StatefulSet controller waits until the old claim is gone
             // (`pkg/controller/statefulset/stateful_pod_control.go`).
@@ -121,7 +123,7 @@ pub(super) struct PodVolumes<'a> {
     /// The PreFilter result.
     before: Decision,
     bound: Vec<&'a PersistentVolume>,
-    delayed: Vec<Delayed<'a>>,
+    delayed: Vec<DelayedClaim<'a>>,
     restrictions: Restrictions<'a>,
     limits: Limits<'a>,
 }
@@ -138,21 +140,21 @@ impl<'a> PodVolumes<'a> {
             restrictions: Restrictions::new(incoming),
             limits: Limits::new(snapshot, incoming),
         };
-        let mut said = Vec::new();
+        let mut results = Vec::new();
         for volume in &incoming.spec.volumes {
-            said.push(match Source::of(snapshot, incoming, volume) {
+            results.push(match ClaimLookup::of(snapshot, incoming, volume) {
                 None => continue,
-                Some(Source::Missing(words)) => volume_binding::PLUGIN.refuses(words),
-                Some(Source::Unknown(why)) => Decision::Unknown(why),
-                Some(Source::Made(spec)) => volumes.made(volume, spec),
-                Some(Source::Claim(claim)) => {
+                Some(ClaimLookup::Missing(words)) => volume_binding::PLUGIN.refuses(words),
+                Some(ClaimLookup::Unknown(why)) => Decision::Unknown(why),
+                Some(ClaimLookup::New(spec)) => volumes.add_new_claim(volume, spec),
+                Some(ClaimLookup::Claim(claim)) => {
                     volumes.restrictions.claim(placement, claim);
                     volumes.claim(placement, volume, claim)
                 }
             });
         }
-        volumes.before = first(said.into_iter());
-        volumes.delayed.sort_by_key(Delayed::size);
+        volumes.before = combine(results.into_iter());
+        volumes.delayed.sort_by_key(DelayedClaim::size);
         volumes
     }
 
@@ -204,20 +206,24 @@ impl<'a> PodVolumes<'a> {
         match class.filter(|class| class.volume_binding_mode == "WaitForFirstConsumer") {
             None => volume_binding::PLUGIN.refuses(UNBOUND),
             Some(class) => {
-                self.delayed.push(Delayed::of_claim(placement, claim, class));
+                self.delayed.push(DelayedClaim::of_claim(placement, claim, class));
                 Decision::Fits
             }
         }
     }
 
-    fn made(&mut self, volume: &'a Volume, spec: &'a PersistentVolumeClaimSpec) -> Decision {
-        match class_of_new(self.snapshot, spec) {
+    fn add_new_claim(
+        &mut self,
+        volume: &'a Volume,
+        spec: &'a PersistentVolumeClaimSpec,
+    ) -> Decision {
+        match class_of_new_claim(self.snapshot, spec) {
             Err(missing) => Decision::Unknown(Undecided::unread(
                 format!("where volume {} can be made", volume.name),
                 &missing,
             )),
             Ok(Some(class)) if class.volume_binding_mode == "WaitForFirstConsumer" => {
-                self.delayed.push(Delayed::of_new(&volume.name, spec, class));
+                self.delayed.push(DelayedClaim::of_new(&volume.name, spec, class));
                 Decision::Fits
             }
             Ok(_) => Decision::Unknown(
@@ -254,7 +260,7 @@ impl<'a> Filter<'a> for PodVolumes<'a> {
             &|| volume_binding::filter(self.snapshot, &self.bound, &self.delayed, node),
             &|| volume_zone::filter(&self.bound, node),
         ];
-        first(plugins.iter().map(|plugin| plugin()))
+        combine(plugins.iter().map(|plugin| plugin()))
     }
 }
 
@@ -327,9 +333,9 @@ mod tests {
     }
 
     #[test]
-    fn volumes_that_must_leave_a_node_first() {
+    fn detects_single_attach_volumes() {
         let once = "[ReadWriteOnce]";
-        let said = |read: &Snapshot| {
+        let certainty = |read: &Snapshot| {
             single_node(read, read.claims.find("d", "c").unwrap()).map(|single| single.certain)
         };
         for (modes, volume, driver, certain) in [
@@ -341,16 +347,16 @@ mod tests {
             (once, "[ReadWriteOnce, ReadOnlyMany]", "", None),
         ] {
             assert_eq!(
-                said(&cluster(&(claim(modes, volume) + driver))),
+                certainty(&cluster(&(claim(modes, volume) + driver))),
                 certain,
                 "{modes} {volume} {driver}"
             );
         }
-        assert_eq!(said(&without(&[Kind::CsiDriver], &claim(once, once))), Some(false));
+        assert_eq!(certainty(&without(&[Kind::CsiDriver], &claim(once, once))), Some(false));
     }
 
     #[test]
-    fn lists_of_storage_that_a_placement_hangs_on() {
+    fn reports_unread_storage_lists_that_scheduling_needs() {
         use Kind::{
             CsiDriver, CsiNode, PersistentVolume, PersistentVolumeClaim, StorageClass,
             VolumeAttachment,

@@ -21,7 +21,7 @@ pub const INDEX_FAILURES: &str = "batch.kubernetes.io/job-index-failure-count";
 const JOB_CONTROLLER: &str = "kubernetes.io/job-controller";
 
 /// Exit codes after SIGTERM and SIGKILL.
-const STOPPED: [i64; 2] = [143, 137];
+const TERMINATION_EXIT_CODES: [i64; 2] = [143, 137];
 
 /// Returns the desired number of active pods. Returns `None` for a Job without `completions` once a
 /// pod has succeeded, since it then lets running pods finish and creates no more.
@@ -98,7 +98,7 @@ pub fn judgements(job: &Job, evicted: bool) -> (Judgement, Judgement) {
     let mut by_condition = Judgement::Counted;
     for rule in &policy.rules {
         if let Some(codes) = &rule.on_exit_codes {
-            if STOPPED.iter().any(|code| names(codes, *code)) {
+            if TERMINATION_EXIT_CODES.iter().any(|code| matches_exit_code(codes, *code)) {
                 by_code.push(action(rule));
             }
         } else if matches_condition(rule, evicted) {
@@ -112,7 +112,7 @@ pub fn judgements(job: &Job, evicted: bool) -> (Judgement, Judgement) {
 }
 
 /// Returns whether an exit code rule matches this code in some container.
-fn names(codes: &OnExitCodes, code: i64) -> bool {
+fn matches_exit_code(codes: &OnExitCodes, code: i64) -> bool {
     match codes.operator {
         SelectorOperator::In => codes.values.contains(&code),
         SelectorOperator::NotIn => !codes.values.contains(&code),
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn a_job_that_is_done_makes_nothing() {
+    fn finished_or_suspended_job_creates_no_pods() {
         let with = |kind: &str| {
             idle(&job("completions: 1", &format!("conditions: [{{type: {kind}, status: 'True'}}]")))
         };
@@ -297,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn an_index_is_given_up_when_its_own_failures_are_used_up() {
+    fn index_fails_at_its_backoff_limit() {
         let job = job("backoffLimitPerIndex: 1", "");
         let pod = |count: &str| -> Pod {
             serde_saphyr::from_str(&format!(

@@ -94,29 +94,29 @@ pub fn owner<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Owner<'a> {
     };
     let namespace = pod.metadata.namespace.as_str();
     match (reference.group(), reference.kind.as_str()) {
-        ("apps", "ReplicaSet") => {
-            resolved(snapshot.replica_sets.get(namespace, &reference.name), reference, |set| {
-                Owner::ReplicaSet {
-                    set,
-                    kind: "ReplicaSet",
-                    deployment: replica_set::deployment(snapshot, set),
-                }
-            })
-        }
-        ("", "ReplicationController") => resolved(
+        ("apps", "ReplicaSet") => owner_from_lookup(
+            snapshot.replica_sets.get(namespace, &reference.name),
+            reference,
+            |set| Owner::ReplicaSet {
+                set,
+                kind: "ReplicaSet",
+                deployment: replica_set::deployment(snapshot, set),
+            },
+        ),
+        ("", "ReplicationController") => owner_from_lookup(
             snapshot.replication_controllers.get(namespace, &reference.name),
             reference,
             |set| Owner::ReplicaSet { set, kind: "ReplicationController", deployment: None },
         ),
-        ("apps", "StatefulSet") => resolved(
+        ("apps", "StatefulSet") => owner_from_lookup(
             snapshot.stateful_sets.get(namespace, &reference.name),
             reference,
             Owner::StatefulSet,
         ),
         ("batch", "Job") => {
-            resolved(snapshot.jobs.get(namespace, &reference.name), reference, Owner::Job)
+            owner_from_lookup(snapshot.jobs.get(namespace, &reference.name), reference, Owner::Job)
         }
-        ("apps", "DaemonSet") => resolved(
+        ("apps", "DaemonSet") => owner_from_lookup(
             snapshot.daemon_sets.get(namespace, &reference.name),
             reference,
             Owner::DaemonSet,
@@ -147,7 +147,7 @@ pub fn key(snapshot: &Snapshot, pod: &Pod) -> Option<WorkloadKey> {
 }
 
 /// Converts a lookup by name into an owner. An object with a different UID is not the owner.
-fn resolved<'a, T: Object>(
+fn owner_from_lookup<'a, T: Object>(
     found: Result<Option<&'a T>, NotRead>,
     reference: &'a OwnerReference,
     owner: impl FnOnce(&'a T) -> Owner<'a>,
@@ -260,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn whose_a_pod_is_where_its_set_was_not_read() {
+    fn infers_the_deployment_when_replica_sets_are_unread() {
         let deployment = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, \
             namespace: n}, spec: {selector: {matchLabels: {app: web}}}}";
         let unread = without(&[Kind::ReplicaSet, Kind::StatefulSet], deployment);
@@ -312,13 +312,16 @@ mod tests {
         }
         let unnamed = StatefulSet::default();
         let pod = pod("apps/v1", "StatefulSet", "other");
-        let found =
-            resolved(Ok(Some(&unnamed)), pod.metadata.controller().unwrap(), Owner::StatefulSet);
+        let found = owner_from_lookup(
+            Ok(Some(&unnamed)),
+            pod.metadata.controller().unwrap(),
+            Owner::StatefulSet,
+        );
         assert!(matches!(found, Owner::StatefulSet(_)));
     }
 
     #[test]
-    fn a_deployment_wants_what_it_says_during_a_rollout_too() {
+    fn deployment_replicas_apply_during_a_rollout() {
         let set = "{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: o, namespace: n, \
             ownerReferences: [OWNER]}, spec: {replicas: 1}}";
         let deployment = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, namespace: \
@@ -356,7 +359,7 @@ mod tests {
     }
 
     #[test]
-    fn pods_in_parallel_are_in_no_order() {
+    fn parallel_stateful_set_is_unordered() {
         for (policy, ordered) in [("OrderedReady", true), ("", true), ("Parallel", false)] {
             let set: StatefulSet =
                 serde_saphyr::from_str(&format!("{{spec: {{podManagementPolicy: '{policy}'}}}}"))

@@ -12,7 +12,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::versions::UNREADY_UPDATED_FIRST;
 
 /// Label that holds a pod's revision.
-const REVISION: &str = "controller-revision-hash";
+const REVISION_LABEL: &str = "controller-revision-hash";
 
 /// Returns the desired replica count.
 pub fn wanted(set: &StatefulSet) -> i64 {
@@ -70,7 +70,10 @@ pub fn made_again(snapshot: &Snapshot, set: &StatefulSet, pod: &Pod) -> Made {
         // A pod recreated from the old template starts unready, so it is updated immediately
         // (updateStatefulSetAfterInvariantEstablished).
         None if !ordered(set) && UNREADY_UPDATED_FIRST.holds(snapshot) => 0,
-        None => set.status.current_replicas.saturating_sub(leaving_with(snapshot, set, pod)),
+        None => set
+            .status
+            .current_replicas
+            .saturating_sub(old_revision_pods_on_node(snapshot, set, pod)),
     };
     match ordinal(&pod.metadata.name).is_some_and(|ordinal| below(set, ordinal) < partition) {
         true => Made::ByOlderTemplate,
@@ -79,7 +82,7 @@ pub fn made_again(snapshot: &Snapshot, set: &StatefulSet, pod: &Pod) -> Made {
 }
 
 /// Counts this pod and the set's old-revision pods on its node, which are evicted together.
-fn leaving_with(snapshot: &Snapshot, set: &StatefulSet, pod: &Pod) -> i64 {
+fn old_revision_pods_on_node(snapshot: &Snapshot, set: &StatefulSet, pod: &Pod) -> i64 {
     let siblings = snapshot.pods.seen_in(&pod.metadata.namespace).iter();
     let leaving = siblings.filter(|other| {
         other.metadata.name != pod.metadata.name
@@ -101,7 +104,7 @@ pub fn shows(set: &StatefulSet, made: Made, pod: &Pod) -> bool {
 
 /// Returns the revision from which a pod was created.
 pub fn revision(pod: &Pod) -> Option<&str> {
-    pod.metadata.labels.text(REVISION)
+    pod.metadata.labels.text(REVISION_LABEL)
 }
 
 /// Adds the volumes for the named pod's `volumeClaimTemplates`. Each replaces any volume of the
@@ -144,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn only_below_the_partition_the_old_template_makes_the_next_pod() {
+    fn only_ordinals_below_the_partition_keep_the_old_revision() {
         let revisions = "currentRevision: a, updateRevision: b";
         let rolls = |partition: i64| {
             format!(
@@ -176,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pod_shows_the_template_of_its_revision() {
+    fn matches_pods_to_revisions() {
         let pod = |labels: &str| -> Pod {
             serde_saphyr::from_str(&format!("{{metadata: {{labels: {{{labels}}}}}}}")).unwrap()
         };
