@@ -160,12 +160,6 @@ fn is_static(meta: &Meta) -> bool {
 /// Finds the API servers from the endpoints of the `kubernetes` Service, in which each server
 /// renews its own entry (`pkg/controlplane/reconcilers/lease.go`). Falls back to their pods.
 fn find_api_servers<'a>(snapshot: &'a Snapshot, pods: &Pods<'a>) -> Vec<Server<'a>> {
-    let of_node = |node: &Node| {
-        let here = |pod: &&Pod| {
-            is_component(pod, "kube-apiserver") && pod.node() == Some(&node.metadata.name)
-        };
-        node.answers() && pods.iter().find(here).is_none_or(Pod::ready)
-    };
     let slices = snapshot.endpoint_slices.seen_in("default").iter();
     let ours = slices.filter(|slice| {
         slice.metadata.labels.text("kubernetes.io/service-name") == Some("kubernetes")
@@ -176,15 +170,30 @@ fn find_api_servers<'a>(snapshot: &'a Snapshot, pods: &Pods<'a>) -> Vec<Server<'
     if !addresses.is_empty() {
         let server = |address: &String| {
             let node = node_at(snapshot, address);
-            Server { address: address.clone(), node, up: node.is_none_or(of_node) }
+            Server {
+                address: address.clone(),
+                node,
+                up: node.is_none_or(|node| api_server_is_up(node, pods)),
+            }
         };
         return addresses.into_iter().map(server).collect();
     }
     let found = pods.iter().filter(|pod| is_component(pod, "kube-apiserver"));
     let nodes = found.filter_map(|pod| snapshot.nodes.find("", pod.node()?));
     nodes
-        .map(|node| Server { address: String::new(), node: Some(node), up: of_node(node) })
+        .map(|node| Server {
+            address: String::new(),
+            node: Some(node),
+            up: api_server_is_up(node, pods),
+        })
         .collect()
+}
+
+/// Returns whether the node is reachable and its API server pod, if it has one, is Ready.
+fn api_server_is_up(node: &Node, pods: &Pods<'_>) -> bool {
+    let here =
+        |pod: &&Pod| is_component(pod, "kube-apiserver") && pod.node() == Some(&node.metadata.name);
+    node.answers() && pods.iter().find(here).is_none_or(Pod::ready)
 }
 
 /// Detects the storage backend and the nodes that run its voting members.

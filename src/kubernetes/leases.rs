@@ -107,23 +107,27 @@ pub fn former_holder(snapshot: &Snapshot, lease: &Lease) -> Option<WorkloadKey> 
         return None;
     }
     let identity = lease.spec.holder_identity.as_str();
-    let made = |pod: &str| {
-        let key = |kind: &str, name: &str| WorkloadKey {
-            kind: kind.to_owned(),
-            namespace: namespace.to_owned(),
-            name: name.to_owned(),
-        };
-        let (rest, last) = pod.rsplit_once('-')?;
-        if let Some(set) = snapshot.stateful_sets.find(namespace, rest)
-            && last.bytes().all(|byte| byte.is_ascii_digit())
-        {
-            return Some(key("StatefulSet", rest)).filter(|_| set.spec.replicas != Some(0));
-        }
-        let (name, _) = rest.rsplit_once('-').filter(|_| last.len() == 5)?;
-        let deployment = snapshot.deployments.find(namespace, name)?;
-        Some(key("Deployment", name)).filter(|_| deployment.spec.replicas != Some(0))
+    workload_of_pod_name(snapshot, namespace, identity)
+        .or_else(|| workload_of_pod_name(snapshot, namespace, before_uuid(identity)?))
+}
+
+/// Infers a workload with replicas from a pod name: `<StatefulSet>-<ordinal>` or
+/// `<Deployment>-<hash>-<suffix>`.
+fn workload_of_pod_name(snapshot: &Snapshot, namespace: &str, pod: &str) -> Option<WorkloadKey> {
+    let key = |kind: &str, name: &str| WorkloadKey {
+        kind: kind.to_owned(),
+        namespace: namespace.to_owned(),
+        name: name.to_owned(),
     };
-    made(identity).or_else(|| made(before_uuid(identity)?))
+    let (rest, last) = pod.rsplit_once('-')?;
+    if let Some(set) = snapshot.stateful_sets.find(namespace, rest)
+        && last.bytes().all(|byte| byte.is_ascii_digit())
+    {
+        return Some(key("StatefulSet", rest)).filter(|_| set.spec.replicas != Some(0));
+    }
+    let (name, _) = rest.rsplit_once('-').filter(|_| last.len() == 5)?;
+    let deployment = snapshot.deployments.find(namespace, name)?;
+    Some(key("Deployment", name)).filter(|_| deployment.spec.replicas != Some(0))
 }
 
 /// A pod or node that matches a holder identity.

@@ -170,17 +170,6 @@ fn partition_by_pdb_violation<'a>(
 /// it prefers the fewest PDB violations, the lowest maximum victim priority, the lowest sum of
 /// priorities, the fewest victims, and the latest start of the highest-priority victims.
 pub fn best(ways: Vec<Way<'_>>) -> Vec<Way<'_>> {
-    let rank = |way: &Way<'_>| {
-        let priorities = || way.victims.iter().map(|victim| i128::from(priority(victim.spec)));
-        // Upstream adds 2^31 to each priority, so that extra victims with negative priorities do
-        // not lower the sum.
-        (
-            way.violations,
-            priorities().max(),
-            priorities().map(|priority| priority + (1 << 31)).sum::<i128>(),
-            way.victims.len(),
-        )
-    };
     let Some(least) = ways.iter().map(rank).min() else {
         return Vec::new();
     };
@@ -191,6 +180,19 @@ pub fn best(ways: Vec<Way<'_>>) -> Vec<Way<'_>> {
         best.retain(|way| way.since == youngest);
     }
     best
+}
+
+/// Returns the sort key of a preemption candidate. Lower is better.
+fn rank(way: &Way<'_>) -> (usize, Option<i128>, i128, usize) {
+    let priorities = || way.victims.iter().map(|victim| i128::from(priority(victim.spec)));
+    // Upstream adds 2^31 to each priority, so that extra victims with negative priorities do
+    // not lower the sum.
+    (
+        way.violations,
+        priorities().max(),
+        priorities().map(|priority| priority + (1 << 31)).sum::<i128>(),
+        way.victims.len(),
+    )
 }
 
 #[cfg(test)]

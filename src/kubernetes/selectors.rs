@@ -60,16 +60,20 @@ pub fn contains_labels(wanted: &StringMap, labels: &StringMap) -> bool {
 /// The caller decides what a missing selector means. A requirement that the API server would
 /// reject, such as an unknown operator or `In` without values, matches nothing.
 pub fn matches(selector: &LabelSelector, labels: &StringMap) -> bool {
-    let valid = |requirement: &SelectorRequirement| match requirement.operator {
+    selector.match_expressions.iter().all(is_valid_requirement)
+        && contains_labels(&selector.match_labels, labels)
+        && all_requirements_match(&selector.match_expressions, labels)
+}
+
+/// Returns whether a label requirement has the right number of values for its operator.
+fn is_valid_requirement(requirement: &SelectorRequirement) -> bool {
+    match requirement.operator {
         SelectorOperator::In | SelectorOperator::NotIn => !requirement.values.is_empty(),
         SelectorOperator::Exists | SelectorOperator::DoesNotExist => requirement.values.is_empty(),
         // These occur only in selectors parsed from text, never in API objects.
         SelectorOperator::Gt | SelectorOperator::Lt => true,
         SelectorOperator::Unknown => false,
-    };
-    selector.match_expressions.iter().all(valid)
-        && contains_labels(&selector.match_labels, labels)
-        && all_requirements_match(&selector.match_expressions, labels)
+    }
 }
 
 /// Returns whether a selector has no requirements.
@@ -274,22 +278,23 @@ fn check_key(key: &str) -> Result<(), String> {
         Some((prefix, name)) => (Some(prefix), name),
         None => (None, key),
     };
-    let subdomain = |text: &str| {
-        text.len() <= 253
-            && text.split('.').all(|part| {
-                !part.is_empty()
-                    && !part.starts_with('-')
-                    && !part.ends_with('-')
-                    && part.bytes().all(|byte| {
-                        byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-'
-                    })
-            })
-    };
-    if !name.is_empty() && is_name(name) && prefix.is_none_or(subdomain) {
+    if !name.is_empty() && is_name(name) && prefix.is_none_or(is_dns_subdomain) {
         Ok(())
     } else {
         Err(format!("`{key}` is not a label key"))
     }
+}
+
+fn is_dns_subdomain(text: &str) -> bool {
+    text.len() <= 253
+        && text.split('.').all(|part| {
+            !part.is_empty()
+                && !part.starts_with('-')
+                && !part.ends_with('-')
+                && part
+                    .bytes()
+                    .all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-')
+        })
 }
 
 fn check_value(value: &str) -> Result<(), String> {

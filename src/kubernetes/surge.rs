@@ -69,22 +69,27 @@ pub fn fenceposts(deployment: &Deployment) -> Option<(i64, i64)> {
         return None;
     }
     let wanted = deployment.spec.replicas.unwrap_or(1);
-    let part = |share: &Option<IntOrPercent>, up: i64| match share {
+    // `maxSurge` rounds up and `maxUnavailable` rounds down. If both come to zero, upstream allows
+    // one unavailable pod so that the rollout can progress.
+    match (
+        resolve_count(strategy.rolling_update.max_surge.as_ref(), wanted, 99)?,
+        resolve_count(strategy.rolling_update.max_unavailable.as_ref(), wanted, 0)?,
+    ) {
+        (0, 0) => Some((0, 1)),
+        posts => Some(posts),
+    }
+}
+
+/// Resolves a count or a percentage of `wanted`, which defaults to 25%. `up` is 99 to round up, or
+/// 0 to round down.
+fn resolve_count(share: Option<&IntOrPercent>, wanted: i64, up: i64) -> Option<i64> {
+    match share {
         None => Some((25 * wanted + up).div_euclid(100)),
         Some(IntOrPercent::Int(number)) => Some(*number),
         Some(IntOrPercent::Text(text)) => {
             let percent: i64 = text.strip_suffix('%')?.parse().ok()?;
             Some(percent.checked_mul(wanted)?.checked_add(up)?.div_euclid(100))
         }
-    };
-    // `maxSurge` rounds up and `maxUnavailable` rounds down. If both come to zero, upstream allows
-    // one unavailable pod so that the rollout can progress.
-    match (
-        part(&strategy.rolling_update.max_surge, 99)?,
-        part(&strategy.rolling_update.max_unavailable, 0)?,
-    ) {
-        (0, 0) => Some((0, 1)),
-        posts => Some(posts),
     }
 }
 

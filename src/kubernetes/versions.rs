@@ -62,22 +62,22 @@ impl Version {
     /// Determines the cluster's version, with the fallbacks described in the module comment.
     pub fn of(snapshot: &Snapshot) -> Self {
         let server = snapshot.server_version.as_ref().and_then(ServerVersion::minor);
-        let newest_kubelet = || {
-            let kubelet = |node: &Node| node.status.node_info.kubelet_version.to_string();
-            let alike = snapshot.nodes.seen().chunk_by(|one, next| {
-                one.status.node_info.kubelet_version == next.status.node_info.kubelet_version
-            });
-            alike
-                .filter_map(|nodes| ServerVersion { git_version: kubelet(&nodes[0]) }.minor())
-                .max()
-        };
-        Self(server.or_else(newest_kubelet).unwrap_or(NEWEST))
+        Self(server.or_else(|| newest_kubelet(snapshot)).unwrap_or(NEWEST))
     }
 
     /// Returns whether the behavior is enabled in this version.
     pub fn has(self, rule: Since) -> bool {
         self.0 >= rule.0
     }
+}
+
+/// Returns the highest minor version among the kubelets.
+fn newest_kubelet(snapshot: &Snapshot) -> Option<u32> {
+    let kubelet = |node: &Node| node.status.node_info.kubelet_version.to_string();
+    let alike = snapshot.nodes.seen().chunk_by(|one, next| {
+        one.status.node_info.kubelet_version == next.status.node_info.kubelet_version
+    });
+    alike.filter_map(|nodes| ServerVersion { git_version: kubelet(&nodes[0]) }.minor()).max()
 }
 
 /// Returns the server version if it is newer than any tested version.

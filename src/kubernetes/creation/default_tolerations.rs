@@ -10,11 +10,7 @@ const TAINTS: [&str; 2] = ["node.kubernetes.io/not-ready", "node.kubernetes.io/u
 /// Adds each default toleration unless the template already covers that taint.
 pub fn add(spec: &mut PodSpec) {
     for taint in TAINTS {
-        let covers_taint = |toleration: &Toleration| {
-            (toleration.key == taint || toleration.key.is_empty())
-                && matches!(toleration.effect.as_str(), "NoExecute" | "")
-        };
-        if !spec.tolerations.iter().any(covers_taint) {
+        if !spec.tolerations.iter().any(|toleration| covers_taint(toleration, taint)) {
             spec.tolerations.push(Toleration {
                 key: taint.to_owned(),
                 operator: "Exists".to_owned(),
@@ -23,6 +19,11 @@ pub fn add(spec: &mut PodSpec) {
             });
         }
     }
+}
+
+fn covers_taint(toleration: &Toleration, taint: &str) -> bool {
+    (toleration.key == taint || toleration.key.is_empty())
+        && matches!(toleration.effect.as_str(), "NoExecute" | "")
 }
 
 #[cfg(test)]

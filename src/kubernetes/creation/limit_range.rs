@@ -14,16 +14,17 @@ fn defaults(item: &LimitRangeItem) -> (ResourceList, ResourceList) {
     if item.kind != "Container" {
         return (ResourceList::new(), ResourceList::new());
     }
-    let missing = |into: &mut ResourceList, from: &ResourceList| {
-        for (name, amount) in from {
-            into.entry(name.clone()).or_insert_with(|| amount.clone());
-        }
-    };
     let (mut limits, mut requests) = (item.default.clone(), item.default_request.clone());
-    missing(&mut limits, &item.max);
-    missing(&mut requests, &limits);
-    missing(&mut requests, &item.min);
+    fill_missing(&mut limits, &item.max);
+    fill_missing(&mut requests, &limits);
+    fill_missing(&mut requests, &item.min);
     (limits, requests)
+}
+
+fn fill_missing(into: &mut ResourceList, from: &ResourceList) {
+    for (name, amount) in from {
+        into.entry(name.clone()).or_insert_with(|| amount.clone());
+    }
 }
 
 fn items<'a>(snapshot: &'a Snapshot, namespace: &str) -> impl Iterator<Item = &'a LimitRangeItem> {

@@ -73,14 +73,6 @@ fn confined(profile: &SecurityProfile) -> bool {
 
 /// Returns the first `baseline` violation in the spec.
 fn baseline_violation(spec: &PodSpec) -> Option<&'static str> {
-    let probed_elsewhere = |container: &Container| {
-        let probes =
-            [&container.liveness_probe, &container.readiness_probe, &container.startup_probe];
-        probes.into_iter().flatten().any(|probe| {
-            let targets = [&probe.http_get, &probe.tcp_socket];
-            targets.into_iter().flatten().any(|target| !target.host.is_empty())
-        })
-    };
     let any = |forbidden: &dyn Fn(&SecurityContext) -> bool| contexts(spec).any(forbidden);
     let rules: [(&'static str, bool); 12] = [
         ("host namespaces", spec.host_network || spec.host_pid || spec.host_ipc),
@@ -90,7 +82,7 @@ fn baseline_violation(spec: &PodSpec) -> Option<&'static str> {
             containers(spec)
                 .any(|container| container.ports.iter().any(|port| port.host_port != 0)),
         ),
-        ("a probe of a host", containers(spec).any(probed_elsewhere)),
+        ("a probe of a host", containers(spec).any(has_probe_with_host)),
         ("privileged", any(&|context| context.privileged)),
         (
             "capabilities",
@@ -143,6 +135,14 @@ fn baseline_violation(spec: &PodSpec) -> Option<&'static str> {
         ("hostProcess", any(&|context| context.windows_options.host_process)),
     ];
     rules.iter().find(|(_, forbidden)| *forbidden).map(|(what, _)| *what)
+}
+
+fn has_probe_with_host(container: &Container) -> bool {
+    let probes = [&container.liveness_probe, &container.readiness_probe, &container.startup_probe];
+    probes.into_iter().flatten().any(|probe| {
+        let targets = [&probe.http_get, &probe.tcp_socket];
+        targets.into_iter().flatten().any(|target| !target.host.is_empty())
+    })
 }
 
 /// Returns the first `restricted` violation in a spec that meets `baseline`.

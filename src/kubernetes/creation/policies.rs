@@ -90,18 +90,10 @@ fn mutating_obstacles(
         let what = what("every mutating admission policy");
         return vec![Obstacle::Unread { what, missing }];
     }
-    let in_force = |name: &str| {
-        let mut bindings = snapshot.mutating_policy_bindings.seen().iter();
-        bindings.any(|binding| {
-            let narrowed = binding.spec.match_resources.as_ref();
-            binding.spec.policy_name == name
-                && narrowed.is_none_or(|resources| may_match(snapshot, resources, request, true))
-        })
-    };
     let policies = snapshot.mutating_policies.seen().iter();
     let denying = policies.filter(|policy| {
         policy.spec.failure_policy.as_deref() != Some("Ignore")
-            && in_force(&policy.metadata.name)
+            && has_mutating_binding(snapshot, request, &policy.metadata.name)
             && may_match(snapshot, &policy.spec.match_constraints, request, false)
     });
     denying
@@ -111,6 +103,16 @@ fn mutating_obstacles(
             dry_run_tells: false,
         })
         .collect()
+}
+
+/// Returns whether a binding may apply the named mutating policy to the request.
+fn has_mutating_binding(snapshot: &Snapshot, request: &Request<'_>, name: &str) -> bool {
+    let mut bindings = snapshot.mutating_policy_bindings.seen().iter();
+    bindings.any(|binding| {
+        let narrowed = binding.spec.match_resources.as_ref();
+        binding.spec.policy_name == name
+            && narrowed.is_none_or(|resources| may_match(snapshot, resources, request, true))
+    })
 }
 
 /// Returns whether the request matches, or may match. A binding without rules inherits its

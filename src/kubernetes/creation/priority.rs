@@ -46,12 +46,11 @@ pub(super) fn unread_default_class_quota(
     spec: &PodSpec,
 ) -> Option<Obstacle> {
     let missing = default_unread(snapshot, spec)?;
-    let by_class = |quota: &&ResourceQuota| {
-        let scopes =
-            quota.spec.scope_selector.match_expressions.iter().map(|scope| &scope.scope_name);
-        scopes.chain(&quota.spec.scopes).any(|scope| scope == "PriorityClass")
-    };
-    let quota = snapshot.quotas.seen_in(namespace).iter().find(by_class)?;
+    let quota = snapshot
+        .quotas
+        .seen_in(namespace)
+        .iter()
+        .find(|quota| is_scoped_by_priority_class(quota))?;
     Some(Obstacle::Unread {
         what: format!(
             "whether a default priority class brings replacements under quota {} of namespace \
@@ -60,6 +59,11 @@ pub(super) fn unread_default_class_quota(
         ),
         missing,
     })
+}
+
+fn is_scoped_by_priority_class(quota: &ResourceQuota) -> bool {
+    let scopes = quota.spec.scope_selector.match_expressions.iter().map(|scope| &scope.scope_name);
+    scopes.chain(&quota.spec.scopes).any(|scope| scope == "PriorityClass")
 }
 
 /// Returns an obstacle if the pod's PriorityClass is missing or was not read.

@@ -9,7 +9,9 @@ use std::collections::BTreeSet;
 
 use super::Obstacle;
 use super::resources::{Amounts, limits, read, requests};
-use crate::cluster::objects::{PodSpec, ResourceQuota, ScopeRequirement, SelectorOperator};
+use crate::cluster::objects::{
+    Container, PodSpec, ResourceQuota, ScopeRequirement, SelectorOperator,
+};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::quantity::{Quantity, QuantityError};
 
@@ -172,21 +174,11 @@ impl<'a> Quota<'a> {
         }
         let mut missing: Vec<String> = Vec::new();
         for resource in REQUIRED_RESOURCES.iter().filter(|name| self.hard.contains_key(**name)) {
-            let stated = |container: &crate::cluster::objects::Container| {
-                let (part, name) = match resource.strip_prefix("limits.") {
-                    Some(name) => (&container.resources.limits, name),
-                    None => (
-                        &container.resources.requests,
-                        resource.strip_prefix("requests.").unwrap_or(resource),
-                    ),
-                };
-                part.contains_key(name)
-            };
             let names: BTreeSet<&str> = spec
                 .containers
                 .iter()
                 .chain(&spec.init_containers)
-                .filter(|container| !stated(container))
+                .filter(|container| !specifies(container, resource))
                 .map(|container| container.name.as_str())
                 .collect();
             if !names.is_empty() {
@@ -241,6 +233,17 @@ impl<'a> Quota<'a> {
             words(&|_, hard| hard)
         ))
     }
+}
+
+/// Returns whether a container sets the request or limit that a quota resource name refers to.
+fn specifies(container: &Container, resource: &str) -> bool {
+    let (part, name) = match resource.strip_prefix("limits.") {
+        Some(name) => (&container.resources.limits, name),
+        None => {
+            (&container.resources.requests, resource.strip_prefix("requests.").unwrap_or(resource))
+        }
+    };
+    part.contains_key(name)
 }
 
 /// Returns whether a pod is in a quota scope (podMatchesScopeFunc).

@@ -6,6 +6,7 @@
 //! `ContainerCreating`.
 
 use super::Obstacle;
+use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Meta, Node, Pod, PodSpec};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::scheduling::{Incoming, NodeSet, Placement};
@@ -21,31 +22,40 @@ pub(super) fn obstacles(
     incoming: &Incoming<'_>,
     ran_on: &Node,
 ) -> Vec<Obstacle> {
-    let snapshot = placement.snapshot();
     let Some(here) = placement.index(&ran_on.metadata.name) else {
         return Vec::new();
     };
     let sources =
         incoming.spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
-    let obstacle = |claim: &str| {
-        let volume = &snapshot.claims.find(incoming.namespace, claim)?.spec.volume_name;
-        let attachment = snapshot.volume_attachments.seen().iter().find(|attachment| {
-            attachment.spec.node_name == ran_on.metadata.name
-                && attachment.spec.source.persistent_volume_name.as_deref() == Some(volume.as_str())
-        })?;
-        let away = stopped_attacher(snapshot, &attachment.spec.attacher)?;
-        Some(Obstacle {
-            nodes: NodeSet::first_of(placement.size()).split(&NodeSet::from_iter([here])).0,
-            certain: true,
-            only_choice: false,
-            why: format!(
-                "volume {volume} cannot leave {}: the attacher of {} does not run ({away})",
-                ran_on.metadata.name, attachment.spec.attacher
-            ),
-        })
-    };
-    let found = sources.filter_map(|source| obstacle(&source.claim_name));
+    let found = sources
+        .filter_map(|source| stuck_volume(placement, incoming, ran_on, here, &source.claim_name));
     found.filter(|obstacle| !obstacle.nodes.is_empty()).collect()
+}
+
+/// Returns an obstacle if the claim's volume is attached to `ran_on` and cannot be detached.
+fn stuck_volume(
+    placement: &Placement<'_>,
+    incoming: &Incoming<'_>,
+    ran_on: &Node,
+    here: NodeId,
+    claim: &str,
+) -> Option<Obstacle> {
+    let snapshot = placement.snapshot();
+    let volume = &snapshot.claims.find(incoming.namespace, claim)?.spec.volume_name;
+    let attachment = snapshot.volume_attachments.seen().iter().find(|attachment| {
+        attachment.spec.node_name == ran_on.metadata.name
+            && attachment.spec.source.persistent_volume_name.as_deref() == Some(volume.as_str())
+    })?;
+    let away = stopped_attacher(snapshot, &attachment.spec.attacher)?;
+    Some(Obstacle {
+        nodes: NodeSet::first_of(placement.size()).split(&NodeSet::from_iter([here])).0,
+        certain: true,
+        only_choice: false,
+        why: format!(
+            "volume {volume} cannot leave {}: the attacher of {} does not run ({away})",
+            ran_on.metadata.name, attachment.spec.attacher
+        ),
+    })
 }
 
 /// Returns the driver's attacher workload if it has no running pod.

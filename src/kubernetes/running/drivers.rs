@@ -6,6 +6,7 @@
 //! checkCSIDriverOnNode).
 
 use super::Obstacle;
+use crate::cluster::ids::NodeId;
 use crate::cluster::objects::Node;
 use crate::kubernetes::scheduling::{Incoming, NodeSet, Placement, drivers};
 
@@ -19,18 +20,20 @@ pub(super) fn obstacles(
     let Some(here) = placement.index(&ran_on.metadata.name) else {
         return Vec::new();
     };
-    let obstacle = |driver: &str| {
-        let with = placement.with_driver(driver);
-        let obstacle = || Obstacle {
-            nodes: NodeSet::first_of(placement.size()).split(&with).0,
-            certain: true,
-            only_choice: false,
-            why: format!("CSI driver {driver} is not registered there"),
-        };
-        with.contains(here).then(obstacle).filter(|obstacle| !obstacle.nodes.is_empty())
-    };
     let mut needed = drivers(placement.snapshot(), incoming);
     let own = incoming.spec.volumes.iter().filter_map(|volume| volume.csi.as_ref());
     needed.extend(own.map(|volume| volume.driver.as_str()));
-    needed.into_iter().filter_map(obstacle).collect()
+    needed.into_iter().filter_map(|driver| missing_driver(placement, here, driver)).collect()
+}
+
+/// Returns the nodes without a driver, provided that it is registered on the node `here`.
+fn missing_driver(placement: &Placement<'_>, here: NodeId, driver: &str) -> Option<Obstacle> {
+    let with = placement.with_driver(driver);
+    let obstacle = || Obstacle {
+        nodes: NodeSet::first_of(placement.size()).split(&with).0,
+        certain: true,
+        only_choice: false,
+        why: format!("CSI driver {driver} is not registered there"),
+    };
+    with.contains(here).then(obstacle).filter(|obstacle| !obstacle.nodes.is_empty())
 }

@@ -16,16 +16,15 @@ pub(super) fn obstacles(
 ) -> Option<Obstacle> {
     let name = incoming.spec.runtime_class_name.as_deref().filter(|name| !name.is_empty())?;
     let handler = &placement.snapshot().runtime_classes.find("", name)?.handler;
-    let lacks = |node: &Node| {
-        let listed = &node.status.runtime_handlers;
-        !listed.is_empty() && !listed.iter().any(|listed| listed.name == *handler)
-    };
     // If the old pod's node does not list the handler either, the lists prove nothing.
-    if handler.is_empty() || lacks(ran_on) {
+    if handler.is_empty() || lacks_handler(ran_on, handler) {
         return None;
     }
     Some(Obstacle {
-        nodes: placement.ids().filter(|node| lacks(placement.node(*node).node())).collect(),
+        nodes: placement
+            .ids()
+            .filter(|node| lacks_handler(placement.node(*node).node(), handler))
+            .collect(),
         certain: true,
         only_choice: false,
         why: format!(
@@ -33,4 +32,10 @@ pub(super) fn obstacles(
         ),
     })
     .filter(|obstacle| !obstacle.nodes.is_empty())
+}
+
+/// Returns whether the node lists its runtime handlers and this one is not among them.
+fn lacks_handler(node: &Node, handler: &str) -> bool {
+    let listed = &node.status.runtime_handlers;
+    !listed.is_empty() && !listed.iter().any(|listed| listed.name == handler)
 }

@@ -102,17 +102,21 @@ fn combine(decisions: impl Iterator<Item = Decision>) -> Decision {
 /// Returns whether a pod has volumes or devices that constrain its placement or that of other pods,
 /// or is gang-scheduled.
 pub fn wants_more_than_room(spec: &PodSpec) -> bool {
-    let harmless = |volume: &Volume| {
-        let plain = Volume {
-            name: volume.name.clone(),
-            empty_dir: volume.empty_dir.clone(),
-            host_path: volume.host_path.clone(),
-            nfs: volume.nfs.clone(),
-            ..Volume::default()
-        };
-        *volume == plain
+    !spec.volumes.iter().all(is_unconstrained_volume)
+        || !spec.resource_claims.is_empty()
+        || grouped(spec)
+}
+
+/// Returns whether a volume has no source that the scheduler's filters check.
+fn is_unconstrained_volume(volume: &Volume) -> bool {
+    let plain = Volume {
+        name: volume.name.clone(),
+        empty_dir: volume.empty_dir.clone(),
+        host_path: volume.host_path.clone(),
+        nfs: volume.nfs.clone(),
+        ..Volume::default()
     };
-    !spec.volumes.iter().all(harmless) || !spec.resource_claims.is_empty() || grouped(spec)
+    *volume == plain
 }
 
 /// Returns whether a pod has required affinity, anti-affinity or spread constraints, which make its

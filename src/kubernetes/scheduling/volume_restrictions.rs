@@ -21,14 +21,13 @@ pub(super) struct Restrictions<'a> {
 
 impl<'a> Restrictions<'a> {
     pub(super) fn new(incoming: &Incoming<'a>) -> Self {
-        let checked = |volume: &&Volume| {
-            volume.gce_persistent_disk.is_some()
-                || volume.aws_elastic_block_store.is_some()
-                || volume.rbd.is_some()
-                || volume.iscsi.is_some()
-        };
         Self {
-            disks: incoming.spec.volumes.iter().filter(checked).collect(),
+            disks: incoming
+                .spec
+                .volumes
+                .iter()
+                .filter(|volume| is_restricted_disk(volume))
+                .collect(),
             claims: Decision::Fits,
         }
     }
@@ -66,21 +65,33 @@ impl<'a> Restrictions<'a> {
     }
 }
 
+/// Returns whether the volume is of a type that can conflict with another pod's.
+fn is_restricted_disk(volume: &Volume) -> bool {
+    volume.gce_persistent_disk.is_some()
+        || volume.aws_elastic_block_store.is_some()
+        || volume.rbd.is_some()
+        || volume.iscsi.is_some()
+}
+
 /// Returns whether two volumes refer to the same disk and cannot share it (isVolumeConflict).
 fn conflict(one: &Volume, other: &Volume) -> bool {
-    let pool = |device: &RadosBlockDevice| match device.pool.as_str() {
-        "" => "rbd".to_owned(),
-        pool => pool.to_owned(),
-    };
     matches!((&one.gce_persistent_disk, &other.gce_persistent_disk), (Some(a), Some(b))
         if a.pd_name == b.pd_name && !(a.read_only && b.read_only))
         || matches!((&one.aws_elastic_block_store, &other.aws_elastic_block_store), (Some(a), Some(b)) if a.volume_id == b.volume_id)
         || matches!((&one.iscsi, &other.iscsi), (Some(a), Some(b)) if a.iqn == b.iqn && !(a.read_only && b.read_only))
         || matches!((&one.rbd, &other.rbd), (Some(a), Some(b))
             if a.monitors.iter().any(|monitor| b.monitors.contains(monitor))
-                && pool(a) == pool(b)
+                && rbd_pool(a) == rbd_pool(b)
                 && a.image == b.image
                 && !(a.read_only && b.read_only))
+}
+
+/// Returns the device's pool, which defaults to `rbd`.
+fn rbd_pool(device: &RadosBlockDevice) -> String {
+    match device.pool.as_str() {
+        "" => "rbd".to_owned(),
+        pool => pool.to_owned(),
+    }
 }
 
 #[cfg(test)]

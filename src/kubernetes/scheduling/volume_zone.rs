@@ -2,7 +2,7 @@
 //! (`pkg/scheduler/framework/plugins/volumezone/volume_zone.go`).
 
 use super::{Decision, NodeState, Plugin};
-use crate::cluster::objects::PersistentVolume;
+use crate::cluster::objects::{PersistentVolume, StringMap};
 
 const PLUGIN: Plugin = Plugin::new("VolumeZone").for_volumes();
 
@@ -24,25 +24,27 @@ pub(super) fn filter(volumes: &[&PersistentVolume], node: &NodeState<'_>) -> Dec
     if !LABELS.iter().any(|(label, _)| labels.contains_key(*label)) {
         return Decision::Fits;
     }
-    let suits = |volume: &PersistentVolume| {
-        LABELS.iter().all(|(label, today)| {
-            let Some(zones) = volume.metadata.labels.get(*label) else {
-                return true;
-            };
-            let zones: Vec<&str> = zones.split("__").map(str::trim).collect();
-            // Upstream fails to parse a label with an empty zone, and ignores it.
-            zones.contains(&"")
-                || labels
-                    .get(*label)
-                    .or_else(|| labels.get(*today))
-                    .is_some_and(|zone| zones.contains(&zone.as_str()))
-        })
-    };
-    if volumes.iter().all(|volume| suits(volume)) {
+    if volumes.iter().all(|volume| zones_match(volume, labels)) {
         Decision::Fits
     } else {
         PLUGIN.refuses(ZONE_CONFLICT)
     }
+}
+
+/// Returns whether a node's labels satisfy every zone and region label of the volume.
+fn zones_match(volume: &PersistentVolume, labels: &StringMap) -> bool {
+    LABELS.iter().all(|(label, today)| {
+        let Some(zones) = volume.metadata.labels.get(*label) else {
+            return true;
+        };
+        let zones: Vec<&str> = zones.split("__").map(str::trim).collect();
+        // Upstream fails to parse a label with an empty zone, and ignores it.
+        zones.contains(&"")
+            || labels
+                .get(*label)
+                .or_else(|| labels.get(*today))
+                .is_some_and(|zone| zones.contains(&zone.as_str()))
+    })
 }
 
 #[cfg(test)]

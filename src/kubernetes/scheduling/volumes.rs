@@ -49,14 +49,15 @@ pub(super) fn class_of_new_claim<'a>(
     if let Some(name) = &spec.storage_class_name {
         return snapshot.storage_classes.get("", name);
     }
-    let default = |class: &&StorageClass| {
-        let annotations = &class.metadata.annotations;
-        DEFAULT_CLASS_ANNOTATIONS
-            .iter()
-            .any(|key| annotations.get(*key).is_some_and(|value| value == "true"))
-    };
-    let classes = snapshot.storage_classes.all()?.iter().filter(default);
+    let classes = snapshot.storage_classes.all()?.iter().filter(|class| is_default_class(class));
     Ok(classes.rev().max_by_key(|class| class.metadata.creation_timestamp))
+}
+
+fn is_default_class(class: &StorageClass) -> bool {
+    let annotations = &class.metadata.annotations;
+    DEFAULT_CLASS_ANNOTATIONS
+        .iter()
+        .any(|key| annotations.get(*key).is_some_and(|value| value == "true"))
 }
 
 /// Returns whether a claim is fully bound (isPVCFullyBound). The phase is also accepted, because

@@ -49,15 +49,9 @@ pub fn foreign(job: &Job) -> Option<&str> {
 
 /// Returns the reason if the Job will create no more pods.
 pub fn idle(job: &Job) -> Option<&'static str> {
-    let is = |kinds: [&str; 2]| {
-        let conditions = &job.status.conditions;
-        conditions
-            .iter()
-            .any(|condition| condition.status == "True" && kinds.contains(&condition.kind.as_str()))
-    };
-    if is(["Complete", "SuccessCriteriaMet"]) {
+    if has_any_condition(job, ["Complete", "SuccessCriteriaMet"]) {
         Some("the Job is complete")
-    } else if is(["Failed", "FailureTarget"]) {
+    } else if has_any_condition(job, ["Failed", "FailureTarget"]) {
         Some("the Job has failed")
     } else if job.spec.suspend {
         Some("the Job is suspended")
@@ -66,6 +60,13 @@ pub fn idle(job: &Job) -> Option<&'static str> {
     } else {
         None
     }
+}
+
+fn has_any_condition(job: &Job, kinds: [&str; 2]) -> bool {
+    let conditions = &job.status.conditions;
+    conditions
+        .iter()
+        .any(|condition| condition.status == "True" && kinds.contains(&condition.kind.as_str()))
 }
 
 /// The effect of losing a pod on its Job, from least to most severe.
@@ -88,27 +89,30 @@ pub fn judgements(job: &Job, evicted: bool) -> (Judgement, Judgement) {
     let Some(policy) = &job.spec.pod_failure_policy else {
         return (Judgement::Counted, Judgement::Counted);
     };
-    let action = |rule: &PodFailurePolicyRule| match rule.action.as_str() {
-        "Ignore" => Judgement::Ignored,
-        "FailIndex" => Judgement::FailsIndex,
-        "FailJob" => Judgement::FailsJob,
-        _ => Judgement::Counted,
-    };
     let mut by_code = Vec::new();
     let mut by_condition = Judgement::Counted;
     for rule in &policy.rules {
         if let Some(codes) = &rule.on_exit_codes {
             if TERMINATION_EXIT_CODES.iter().any(|code| matches_exit_code(codes, *code)) {
-                by_code.push(action(rule));
+                by_code.push(rule_effect(rule));
             }
         } else if matches_condition(rule, evicted) {
-            by_condition = action(rule);
+            by_condition = rule_effect(rule);
             break;
         }
     }
     by_code.push(by_condition);
     let worst = by_code.iter().copied().max().unwrap_or(by_condition);
     (by_condition, worst)
+}
+
+fn rule_effect(rule: &PodFailurePolicyRule) -> Judgement {
+    match rule.action.as_str() {
+        "Ignore" => Judgement::Ignored,
+        "FailIndex" => Judgement::FailsIndex,
+        "FailJob" => Judgement::FailsJob,
+        _ => Judgement::Counted,
+    }
 }
 
 /// Returns whether an exit code rule matches this code in some container.
