@@ -297,10 +297,9 @@ mod tests {
     }
 
     #[test]
-    fn looks() {
-        for (name, doc) in documents::all() {
-            insta::assert_snapshot!(name, body(&shown(&doc.page(true), false, true)));
-        }
+    fn markup_and_control_characters_are_escaped() {
+        let page = documents::hostile().page(true);
+        insta::assert_snapshot!("hostile", body(&shown(&page, false, true)));
     }
 
     #[test]

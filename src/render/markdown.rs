@@ -246,10 +246,8 @@ mod tests {
     }
 
     #[test]
-    fn looks() {
-        for (name, doc) in documents::all() {
-            insta::assert_snapshot!(name, shown(&doc.page(false), false));
-        }
+    fn markup_and_control_characters_are_escaped() {
+        insta::assert_snapshot!("hostile", shown(&documents::hostile().page(false), false));
     }
 
     #[test]

@@ -282,15 +282,10 @@ mod tests {
     }
 
     #[test]
-    fn looks() {
-        for (name, doc) in documents::all() {
-            for columns in [60, 100, 200] {
-                insta::assert_snapshot!(format!("{name}-{columns}"), shown(&doc, columns, false));
-            }
-        }
-        for (name, doc) in [("hangs", documents::hangs()), ("at-risk", documents::at_risk())] {
-            insta::assert_snapshot!(format!("{name}-wide"), shown(&doc, 200, true));
-            insta::assert_snapshot!(format!("{name}-piped"), shown(&doc, usize::MAX, false));
+    fn control_characters_are_escaped() {
+        for columns in [60, 100, 200] {
+            let text = shown(&documents::hostile(), columns, false);
+            insta::assert_snapshot!(format!("hostile-{columns}"), text);
         }
     }
 

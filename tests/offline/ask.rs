@@ -124,7 +124,7 @@ impl Input {
 
     /// Runs the command through the binary, with the objects on standard input.
     pub fn ask_binary(&self, arguments: &[String], formats: Formats) -> Result<Answer, Failed> {
-        let output = self.run_binary(arguments, "json")?;
+        let output = self.run_binary(arguments, "json", None)?;
         let errors = String::from_utf8_lossy(&output.stderr).into_owned();
         let exit = output.status.code().ok_or_else(|| format!("no exit code: {errors}"))?;
         let document = match output.stdout.is_empty() {
@@ -132,16 +132,23 @@ impl Input {
             false => Some(serde_json::from_slice(&output.stdout)?),
         };
         let page = match formats == Formats::JsonAndText && document.is_some() {
-            true => String::from_utf8(self.run_binary(arguments, "table")?.stdout)?,
+            true => String::from_utf8(self.run_binary(arguments, "table", Some(COLUMNS))?.stdout)?,
             false => String::new(),
         };
         validated(arguments, Answer { exit, document, page, errors })
     }
 
-    fn run_binary(&self, arguments: &[String], format: &str) -> Result<Output, Failed> {
+    /// Runs the binary with `-o format`, as on a terminal of this width.
+    pub fn run_binary(
+        &self,
+        arguments: &[String],
+        format: &str,
+        columns: Option<usize>,
+    ) -> Result<Output, Failed> {
         let mut child = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
             .args(command_line(arguments, format))
-            .env("COLUMNS", COLUMNS.to_string())
+            .env_remove("COLUMNS")
+            .envs(columns.map(|columns| ("COLUMNS", columns.to_string())))
             .env("KUBERC", "off")
             .env("NO_COLOR", "1")
             .stdin(Stdio::piped())

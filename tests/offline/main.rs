@@ -15,6 +15,7 @@ mod recordings;
 #[allow(dead_code, reason = "other tests use the rest")]
 #[path = "../support/schema.rs"]
 mod schema;
+mod snapshots;
 #[allow(dead_code, reason = "the control plane uses the rest")]
 #[path = "../control_plane/state.rs"]
 mod state;
@@ -33,11 +34,17 @@ use serde_json::{Value, json};
 fn main() {
     let mut trials = recordings::trials();
     trials.extend(captures::trials());
+    trials.extend(snapshots::trials());
     trials.extend(withheld::trials());
     for file in yaml_files("tests/clusters") {
         trials.extend(cases::trials(&file));
     }
     libtest_mimic::run(&Arguments::from_args(), trials).exit();
+}
+
+/// Whether `ALL=1` asks for every test on every recording, as CI does.
+fn exhaustive() -> bool {
+    std::env::var_os("ALL").is_some_and(|value| value == "1")
 }
 
 fn yaml_files(folder: &str) -> Vec<PathBuf> {

@@ -13,7 +13,7 @@ use crate::observed::Reality;
 use crate::state::{Drain, State, Step};
 use crate::{compare, each, exit_of, finish, is, name_of, system_classes, wording, yaml_files};
 
-/// One in this many recordings is in the sample.
+/// One in this many recordings is compared with `--each` and with the in-process answer.
 const SAMPLE: u32 = 4;
 
 pub fn trials() -> Vec<Trial> {
@@ -22,7 +22,7 @@ pub fn trials() -> Vec<Trial> {
         let name = &file.name;
         trials.push(Trial::test(format!("recorded/{name}"), || matches_reality(file)));
         trials.push(Trial::test(format!("wording/{name}"), || reads_well(file.load())));
-        if file.in_sample() {
+        if file.in_sample(SAMPLE) {
             trials.push(Trial::test(format!("each/{name}"), || {
                 let recording = file.load();
                 let mut flags = recording.arguments();
@@ -60,13 +60,12 @@ impl RecordingFile {
         self.parsed.get_or_init(|| Recording::read(&self.path))
     }
 
-    /// Whether the tests that run many commands on one recording use this one. It depends only on
-    /// the name, so a new recording does not change which others are used. `ALL=1` selects all.
-    pub fn in_sample(&self) -> bool {
+    /// Whether this recording is in a sample of one in `ratio`. That depends only on its name, so a
+    /// new recording does not change which others are tested. `ALL=1` selects all.
+    pub fn in_sample(&self, ratio: u32) -> bool {
         let mut checksum = flate2::Crc::new();
         checksum.update(self.name.as_bytes());
-        checksum.sum().is_multiple_of(SAMPLE)
-            || std::env::var_os("ALL").is_some_and(|all| all == "1")
+        checksum.sum().is_multiple_of(ratio) || crate::exhaustive()
     }
 }
 
@@ -115,7 +114,7 @@ fn matches_reality(file: &RecordingFile) -> Result<(), Failed> {
     let reality: Reality = serde_json::from_str(&reality)?;
     let recording = file.load();
     let (arguments, expect) = (recording.complete_arguments(), &recording.state.expect);
-    let formats = if file.in_sample() { Formats::JsonAndText } else { Formats::Json };
+    let formats = if file.in_sample(SAMPLE) { Formats::JsonAndText } else { Formats::Json };
     let answer = recording.input.ask_binary(&arguments, formats)?;
     let document = answer.required()?;
     let mut problems = compare::happened(expect, &reality);
@@ -124,7 +123,7 @@ fn matches_reality(file: &RecordingFile) -> Result<(), Failed> {
     if answer.exit != exit_of(&expect.verdict) {
         problems.push(format!("exit {} with {}", answer.exit, expect.verdict));
     }
-    if file.in_sample() {
+    if file.in_sample(SAMPLE) {
         let inner = recording.input.ask(&arguments, formats)?;
         if (inner.exit, &inner.document, &inner.page)
             != (answer.exit, &answer.document, &answer.page)

@@ -11,16 +11,19 @@ use crate::ask::{Answer, Formats, Input};
 use crate::recordings::{self, Recording};
 use crate::{exit_of, finish, is};
 
+/// Each kind is withheld from one in this many recordings.
+const SAMPLE: u32 = 16;
+
 /// The files in `examples/` that hold a cluster.
 const EXAMPLES: &[&str] = &["high-availability", "two-kueue-replicas"];
 
 pub fn trials() -> Vec<Trial> {
     let mut trials = Vec::new();
-    for file in recordings::all().iter().filter(|file| file.in_sample()) {
+    for file in recordings::all().iter().filter(|file| file.in_sample(SAMPLE)) {
         let name = format!("withheld/{}", file.name);
         trials.push(Trial::test(name, move || withheld(file.load(), &singles())));
     }
-    for name in PAIRS {
+    for name in PAIRS.iter().filter(|_| crate::exhaustive()) {
         let test = move || withheld(recordings::named(name).load(), &all_pairs());
         trials.push(Trial::test(format!("withheld-pairs/{name}"), test));
     }
