@@ -1,4 +1,4 @@
-//! The schemas in `docs/schema` say what is printed.
+//! Validates documents against the schemas in `docs/schema`, which `src/render/schema.rs` generates.
 
 #![allow(clippy::unwrap_used, clippy::panic)]
 
@@ -6,8 +6,6 @@
 mod documents;
 #[path = "support/schema.rs"]
 mod schema;
-
-use std::fs;
 
 use gpustack_ha::cluster::files;
 use gpustack_ha::cluster::kinds::Kind;
@@ -158,7 +156,7 @@ fn explanations_are_valid() {
 }
 
 #[test]
-fn wrong_documents_are_not() {
+fn invalid_values_are_rejected() {
     let wrong = |pointer: &str, value: Value| {
         let mut document = sample();
         *document.pointer_mut(pointer).unwrap_or_else(|| panic!("no {pointer}")) = value;
@@ -180,112 +178,4 @@ fn wrong_documents_are_not() {
     let mut leader = serde_json::to_value(documents::safe()).unwrap();
     leader["leaders"][0]["gapSeconds"] = json!([1]);
     assert!(!schema::errors(PREFLIGHT, &leader).is_empty());
-}
-
-/// Calls `check` with every object of the document, by its pointer.
-fn objects(value: &Value, pointer: &str, check: &mut dyn FnMut(&str)) {
-    match value {
-        Value::Object(fields) => {
-            check(pointer);
-            for (name, field) in fields {
-                objects(field, &format!("{pointer}/{name}"), check);
-            }
-        }
-        Value::Array(items) => items
-            .iter()
-            .take(1)
-            .enumerate()
-            .for_each(|(index, item)| objects(item, &format!("{pointer}/{index}"), check)),
-        _ => {}
-    }
-}
-
-#[test]
-fn no_field_may_be_missing_or_added() {
-    let preflights = documents::all()
-        .into_iter()
-        .map(|(_, document)| (PREFLIGHT, serde_json::to_value(document).unwrap()));
-    for (name, document) in preflights.chain(views()) {
-        objects(&document, "", &mut |pointer| {
-            let fields: Vec<String> =
-                document.pointer(pointer).unwrap().as_object().unwrap().keys().cloned().collect();
-            // It stands only beside an `unknown`.
-            for field in fields.into_iter().filter(|field| field != "provided") {
-                let mut without = document.clone();
-                without.pointer_mut(pointer).unwrap().as_object_mut().unwrap().remove(&field);
-                assert!(
-                    !schema::errors(name, &without).is_empty(),
-                    "{name} without {pointer}/{field}"
-                );
-            }
-            let mut with = document.clone();
-            with.pointer_mut(pointer).unwrap()["another"] = json!(1);
-            assert!(!schema::errors(name, &with).is_empty(), "{name} with {pointer}/another");
-        });
-    }
-}
-
-const SCHEMAS: &[&str] = &[
-    "common",
-    PREFLIGHT,
-    "placement",
-    "leases",
-    "pdb",
-    "stuck",
-    "drainer-run",
-    "drain-preflights",
-    "explanation",
-    "values-lint",
-    "control-plane",
-    "gpu",
-    "verify",
-    "drain-plan",
-    "drain",
-    "failover-drill",
-];
-
-/// Codes and their meanings come from the table in `src/document/codes.rs`.
-#[test]
-fn every_code_is_spelled_out() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/schema/common.schema.json");
-    let text = fs::read_to_string(path).unwrap();
-    let meanings = Code::ALL.iter().map(|code| format!("`{}`: {}", code.as_str(), code.meaning()));
-    let meanings = format!("Name of a finding. {}", Vec::from_iter(meanings).join(" "));
-    let codes = Code::ALL.iter().map(|code| format!("        \"{}\"", code.as_str()));
-    let codes = Vec::from_iter(codes).join(",\n");
-    let start = text.find("      \"description\": \"Name of a finding.").unwrap();
-    let end = start + text[start..].find("\n      ]").unwrap();
-    let current = format!(
-        "{}      \"description\": {},\n      \"enum\": [\n{codes}{}",
-        &text[..start],
-        json!(meanings),
-        &text[end..]
-    );
-    if std::env::var_os("BLESS").is_some() {
-        fs::write(path, current).unwrap();
-    } else {
-        assert!(text == current, "`BLESS=1 cargo test --test schema` writes the codes anew");
-    }
-}
-
-#[test]
-fn every_field_is_described() {
-    fn walk(value: &Value, pointer: &str) {
-        let Value::Object(fields) = value else { return };
-        if let Some(Value::Object(properties)) = fields.get("properties") {
-            assert_eq!(fields.get("additionalProperties"), Some(&json!(false)), "{pointer}");
-            for (name, property) in properties {
-                assert!(
-                    property["description"].as_str().is_some_and(|text| !text.is_empty()),
-                    "{pointer}/{name}"
-                );
-            }
-        }
-        for (name, field) in fields {
-            walk(field, &format!("{pointer}/{name}"));
-        }
-    }
-    for name in SCHEMAS {
-        walk(&schema::read(name), name);
-    }
 }

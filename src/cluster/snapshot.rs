@@ -39,7 +39,9 @@ impl ServerVersion {
 
 /// An assumption that a result depends on.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Assumed {
+    /// The assumption.
     pub what: String,
     /// The reason for the assumption: the missing data, or the flag that requested it.
     pub why: String,

@@ -9,58 +9,66 @@ use crate::document::view::View;
 /// What `gpu` prints.
 pub type AcceleratorStatus = View<Accelerators>;
 
+/// The accelerators of a cluster and the workloads that use them.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Accelerators {
-    /// Nodes with accelerators, by name.
+    /// Nodes with accelerators, sorted by name.
     pub nodes: Vec<AcceleratorNode>,
 }
 
 /// A node with accelerators.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct AcceleratorNode {
+    /// Name of the node.
     pub node: String,
-    /// Whether it takes no new pods.
+    /// Whether the node is cordoned.
     pub cordoned: bool,
-    /// What it offers, by the name of the resource. Several names may stand for the same
-    /// accelerators.
+    /// The node's accelerators, by resource name. Several names may refer to the same devices.
     pub resources: BTreeMap<String, AcceleratorCount>,
-    /// What runs there and asks for some.
+    /// Workloads on the node that request accelerators.
     pub workloads: Vec<AcceleratorWorkload>,
 }
 
-/// How many accelerators, or parts of them, a node has.
+/// The amount of one accelerator resource on a node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct AcceleratorCount {
-    /// Those that pods may ask for.
+    /// Amount that pods can request.
     pub allocatable: i64,
-    /// Those that no pod asks for.
+    /// Amount that no pod has requested.
     pub free: i64,
 }
 
-/// A workload with accelerators on a node, and what the node's loss does to it.
+/// A workload that uses accelerators on a node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct AcceleratorWorkload {
-    /// Kind of its controller; `Pod` for one without.
+    /// Kind of the controller, or `Pod` for a pod without one.
     pub kind: String,
+    /// Namespace of the workload.
     pub namespace: String,
+    /// Name of the workload.
     pub name: String,
-    /// Its pods there.
+    /// Number of its pods on the node.
     pub pods: usize,
-    /// What one of them asks for.
+    /// Requests of one pod, by resource name.
     pub asks: BTreeMap<String, i64>,
-    /// Whether others take their place on another node: `yes`, `no`, `perhaps`, or `never` where
-    /// nothing makes them again.
+    /// Whether replacements fit on another node; `never` if nothing recreates the pods.
+    #[cfg_attr(test, schemars(extend("enum" = ["yes", "no", "perhaps", "never"])))]
     pub room_elsewhere: &'static str,
-    /// What the loss of its pods there ends.
+    /// What is interrupted if these pods are lost.
     pub ends: String,
-    /// The model of GPUStack's that it serves.
+    /// The GPUStack model that the workload serves; absent for other workloads.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub model: Option<String>,
-    /// Other nodes with a replica of that model.
+    /// Other nodes with a replica of that model; absent for other workloads, or if they were not
+    /// read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replicas_on: Option<Vec<String>>,
 }

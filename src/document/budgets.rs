@@ -7,72 +7,83 @@ use crate::document::view::View;
 /// What `pdb` prints.
 pub type BudgetStatus = View<Budgets>;
 
+/// PodDisruptionBudgets (PDBs), with the workloads and pods that they select.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Budgets {
-    /// GPUStack's components with the budgets over them; with `--all` every workload of Deployments
-    /// and StatefulSets too.
+    /// GPUStack's components and their PDBs. With `--all`, every Deployment and StatefulSet too.
     pub components: Vec<ComponentBudgets>,
-    /// Budgets, by namespace and name.
+    /// PDBs, sorted by namespace and name.
     pub budgets: Vec<BudgetRow>,
-    /// Pods under the budgets.
+    /// Pods that the PDBs select.
     pub pods: Vec<PodBudgets>,
-    /// How many more were read, of namespaces that were not asked about.
+    /// Number of PDBs that were read in namespaces outside the request.
     #[serde(skip)]
     pub elsewhere: usize,
 }
 
-/// The budgets over a workload.
+/// A workload and the PDBs that select its pods.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "component"))]
 #[serde(rename_all = "camelCase")]
 pub struct ComponentBudgets {
     /// Name of the workload.
     pub name: String,
+    /// Kind of the workload.
     pub kind: String,
+    /// Namespace of the workload.
     pub namespace: String,
-    /// Replicas wanted; `null` where that is not known.
+    /// Desired replicas; `null` if unknown.
     pub replicas: Option<i64>,
-    /// Names of the budgets of its namespace over it.
+    /// Names of the PDBs, which are in the same namespace.
     pub budgets: Vec<String>,
 }
 
-/// A budget.
+/// A PodDisruptionBudget (PDB).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "budget"))]
 #[serde(rename_all = "camelCase")]
 pub struct BudgetRow {
+    /// Name of the PDB.
     pub name: String,
+    /// Namespace of the PDB.
     pub namespace: String,
-    /// What it asks for, such as `minAvailable 2`.
+    /// Its requirement, such as `minAvailable 2`.
     pub wants: String,
-    /// `IfHealthyBudget` or `AlwaysAllow`: when pods that are not Ready may go.
+    /// When pods that are not Ready may be evicted: `IfHealthyBudget` or `AlwaysAllow`.
     pub unhealthy_pod_eviction_policy: String,
-    /// The Helm release that renders it; `null` where none is named.
+    /// The Helm release that owns the PDB; `null` if none is named.
     pub release: Option<String>,
-    /// Workloads that it guards, `kind/name`; pods without a controller are not among them.
+    /// Workloads that it protects, as `kind/name`. Pods without a controller are not listed.
     pub guards: Vec<String>,
     /// Names of the pods that it selects.
     pub selects: Vec<String>,
-    /// Healthy pods wanted, as the status says.
+    /// Number of healthy pods required, from the PDB's status.
     pub desired: i64,
-    /// Healthy pods counted, as the status says.
+    /// Number of healthy pods, from the PDB's status.
     pub healthy: i64,
-    /// Pods expected, as the status says.
+    /// Number of expected pods, from the PDB's status.
     pub expected: i64,
-    /// Evictions that the API allows now; 0 where the status is older than the spec.
+    /// Number of evictions that the API allows now; 0 if the status is older than the spec.
     pub allowed_now: i64,
-    /// Whether it can ever allow one; `null` where that is not decidable.
+    /// Whether it can ever allow an eviction; `null` if that cannot be decided.
     pub can_ever_allow: Option<bool>,
+    /// The reason for `canEverAllow`.
     pub why: String,
 }
 
-/// The budgets over a pod: an eviction of one with several fails.
+/// A pod and the PDBs that select it. Evicting a pod with more than one PDB fails.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "pod"))]
 #[serde(rename_all = "camelCase")]
 pub struct PodBudgets {
+    /// Name of the pod.
     pub pod: String,
+    /// Namespace of the pod.
     pub namespace: String,
-    /// Whether budgets count it as healthy.
+    /// Whether PDBs count the pod as healthy.
     pub healthy: bool,
-    /// Names of the budgets that select it.
+    /// Names of the PDBs that select it.
     pub budgets: Vec<String>,
 }

@@ -45,33 +45,37 @@ struct Known {
     accepted: bool,
 }
 
-/// A cause that came or went, whichever pods and nodes show it.
+/// A problem that appeared or disappeared, regardless of which pods and nodes show it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Change {
-    /// Code of its findings.
+    /// Finding code. A resolved problem may have a code from another version of this tool.
     pub code: String,
-    /// How bad it is, or was.
+    /// Its current severity, or its last one if it is resolved.
+    #[cfg_attr(test, schemars(extend("enum" = ["at-risk", "unsafe"])))]
     pub severity: Severity,
-    /// What it is about.
+    /// The affected object.
     pub object: ObjectRef,
-    /// Nodes that show it, or did.
+    /// Nodes that show the problem, or showed it.
     pub nodes: Vec<String>,
-    /// Those of them whose drain finishes on one side of the change alone.
+    /// The subset of `nodes` whose drain used to finish and no longer does, or the reverse.
     pub turned: Vec<String>,
-    /// What happens, or did, in one sentence.
+    /// The problem, in one sentence.
     pub message: String,
 }
 
-/// What differs from an earlier answer.
+/// The differences from an earlier result, requested with `--since`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Changes {
-    /// When the cluster was read for the earlier answer; `null` where that is not known.
+    /// When the cluster was read for the earlier result (RFC 3339); `null` if unknown.
+    #[cfg_attr(test, schemars(extend("format" = "date-time")))]
     pub since: Option<String>,
-    /// What was not there, or not as bad, worst first.
+    /// Problems that are new or have become worse, worst first.
     pub new: Vec<Change>,
-    /// What is no longer there, worst first.
+    /// Problems that are resolved, worst first.
     pub gone: Vec<Change>,
 }
 

@@ -8,55 +8,65 @@ use crate::document::view::View;
 /// What `control-plane` prints.
 pub type ControlPlaneStatus = View<Members>;
 
+/// The members of the control plane.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Members {
-    /// Where the API servers keep their objects.
+    /// Where the API servers store their objects.
     pub store: StoreInfo,
-    /// The nodes with an API server or a vote, by name.
+    /// Nodes with an API server or a voting etcd member, sorted by name.
     pub nodes: Vec<ControlPlaneNode>,
-    /// What the reboot of the nodes named takes; `null` where none was.
+    /// The effect of rebooting all the named nodes at once; `null` if no node was named.
     pub reboot: Option<Reboot>,
 }
 
-/// Where the API servers keep their objects.
+/// The storage backend of the API servers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "store"))]
 #[serde(rename_all = "camelCase")]
 pub struct StoreInfo {
-    /// `etcd`, `external`, `other`, `provider` or `unknown`.
+    /// `etcd`: etcd on nodes of this cluster. `external`: etcd elsewhere. `other`: not etcd.
+    /// `provider`: the API servers do not run on nodes. `unknown`: cannot be determined.
+    #[cfg_attr(test, schemars(extend("enum" = ["etcd", "external", "other", "provider", "unknown"])))]
     pub kind: &'static str,
-    /// In a few words.
+    /// A short description of the backend.
     pub text: String,
     /// Hosts of an external etcd.
     pub endpoints: Vec<String>,
-    /// Members with a vote.
+    /// Number of voting members.
     pub voters: usize,
-    /// Those that answer.
+    /// Number of voting members that are up.
     pub up: usize,
-    /// Those that have to.
+    /// Number of voting members needed for quorum.
     pub quorum: usize,
 }
 
-/// A node of the control plane.
+/// A node with an API server or a voting etcd member.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct ControlPlaneNode {
+    /// Name of the node.
     pub node: String,
-    /// Its vote in etcd: `up`, `down` or `none`.
+    /// State of its voting etcd member.
+    #[cfg_attr(test, schemars(extend("enum" = ["up", "down", "none"])))]
     pub etcd: &'static str,
-    /// Its API server: `up`, `down` or `none`.
+    /// State of its API server.
+    #[cfg_attr(test, schemars(extend("enum" = ["up", "down", "none"])))]
     pub api_server: &'static str,
-    /// Whether the kubeconfig or the kubelets name this node as the address of the API.
+    /// Whether the kubeconfig or the kubelets use this node as the API address.
     pub endpoint: bool,
-    /// What its reboot takes.
+    /// The effect of rebooting this node.
     pub reboot: Reboot,
 }
 
-/// What the reboot of nodes takes from the control plane.
+/// The effect of rebooting nodes. Its verdict is separate from the verdict of a drain.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Reboot {
-    /// Verdict of the reboot; that of a drain is another.
+    /// Verdict for the reboot.
     pub verdict: Verdict,
     /// Findings, worst first.
     pub findings: Vec<Finding>,

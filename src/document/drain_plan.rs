@@ -11,72 +11,78 @@ use crate::document::plan::Way;
 use crate::document::preflight::Span;
 use crate::document::run::OtherDrainer;
 
-/// What `drain-plan` prints.
+/// The order in which to drain nodes, and which of them to drain together.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct DrainPlan {
     #[serde(flatten)]
     pub header: Header,
-    /// The worst of the steps; `unsafe` where a node never drains.
+    /// The worst verdict of the steps; `unsafe` if a node cannot be drained.
     pub verdict: Verdict,
-    /// Flags of each drain.
+    /// The `kubectl drain` flags of every step.
     pub flags: Vec<String>,
-    /// kubectl, and the flags by which it reaches the cluster, each quoted where it needs it.
+    /// The kubectl command and its connection flags, quoted for a shell.
     #[serde(skip)]
     pub kubectl: Vec<String>,
     /// The steps, in order.
     pub steps: Vec<PlanStep>,
-    /// Nodes that do not drain, whatever the order.
+    /// Nodes that cannot be drained in any order.
     pub blocked: Vec<BlockedNode>,
-    /// Nodes that were tried in one step, and do more harm there than one after the other.
+    /// Groups of nodes that do more harm when drained together than one after another.
     pub never_together: Vec<Apart>,
-    /// How often leaders move.
+    /// Number of leader changes.
     pub leader_moves: AtMost,
-    /// How often pods move.
+    /// Number of pod moves.
     pub pod_moves: Moves,
-    /// The nodes at the time of reading.
+    /// The state of the nodes when they were read, used to detect progress later.
     pub baseline: Vec<Baseline>,
-    /// Findings of the steps, worst first, without those that are info.
+    /// Findings, worst first.
     pub findings: Vec<Finding>,
+    /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
-    /// What those who mostly drain these nodes would do.
+    /// Predictions for the tools that usually drain these nodes; absent if none is known.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub other_drainers: Vec<OtherDrainer>,
 }
 
-/// Nodes that are out at the same time.
+/// Nodes that are drained at the same time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct PlanStep {
-    /// From 1.
+    /// Step number, starting at 1.
+    #[cfg_attr(test, schemars(range(min = 1)))]
     pub number: usize,
+    /// Names of the nodes.
     pub nodes: Vec<String>,
-    /// Verdict of their drain, from the cluster as the step before leaves it.
+    /// Verdict for this drain, starting from the state that the previous step leaves.
     pub verdict: Verdict,
-    /// Pods that are evicted.
+    /// Number of evicted pods.
     pub evictions: usize,
-    /// Those of them that had not ended before: only they move.
+    /// Number of evicted pods that had not already terminated. Only these move.
     #[serde(skip)]
     pub moves: usize,
-    /// How many of them find no node until the uncordon.
+    /// Number of replacements that stay Pending until the uncordon.
     pub pending_pods: Span,
-    /// Leases whose leader moves.
+    /// Names of the Leases whose leader changes.
     pub leaders: Vec<String>,
-    /// What has to be before the next step.
+    /// Workloads that must recover before the next step.
     pub wait_for: Vec<Back>,
-    /// Models of GPUStack's that its nodes serve.
+    /// GPUStack models served from these nodes; absent if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub models: Vec<String>,
-    /// How often models are loaded because of the drain and a reboot after it.
+    /// Number of model loads caused by the drain and a following reboot; absent if zero.
     #[serde(skip_serializing_if = "is_none")]
+    #[cfg_attr(test, schemars(range(min = 1)))]
     pub model_loads: usize,
-    /// Whether the API does not answer while these nodes restart.
+    /// Whether the API is unavailable while these nodes restart.
     pub api_away: bool,
-    /// The command lines: drain, and uncordon after the work.
+    /// Commands that drain the nodes, and that uncordon them after the maintenance.
     pub commands: Vec<String>,
-    /// Those that wait until what was evicted is Ready again.
+    /// Commands that wait until the evicted workloads are Ready again.
     pub waits: Vec<String>,
-    /// Whether the other members of etcd have to be asked before.
+    /// Whether the other etcd members must be checked first.
     #[serde(skip)]
     pub asks_members: bool,
 }
@@ -86,32 +92,36 @@ fn is_none(count: &usize) -> bool {
     *count == 0
 }
 
-/// A workload that has to have its replicas again.
+/// A workload that must recover before the next step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "waitFor"))]
 #[serde(rename_all = "camelCase")]
 pub struct Back {
-    /// Workload.
+    /// The workload.
     pub object: ObjectRef,
-    /// How many of its pods were Ready before.
+    /// Number of its pods that were Ready before the step.
     pub ready: i64,
 }
 
-/// A node that does not drain.
+/// A node that cannot be drained.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct BlockedNode {
+    /// Name of the node.
     pub node: String,
-    /// Code of the finding that says why.
+    /// Code of the finding that explains why; `null` if there is none.
     pub code: Option<Code>,
-    /// What stands in the way.
+    /// The object that blocks the drain; `null` if there is none.
     pub object: Option<ObjectRef>,
+    /// The reason.
     pub why: String,
-    /// What else stops its drain, and why.
+    /// Other objects that block the drain, each with its reason.
     #[serde(skip)]
     pub others: BTreeMap<ObjectRef, String>,
-    /// What to do.
+    /// The suggested fix.
     pub remedy: Remedy,
-    /// The commands with which it drains; empty where another node's have the same effect.
+    /// Simulated plans that drain the node, best first; absent if none was searched for or found.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub ways: Vec<Way>,
 }
@@ -123,44 +133,55 @@ impl BlockedNode {
     }
 }
 
-/// Nodes that are kept apart.
+/// Nodes that should not be drained together.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Apart {
+    /// Names of the nodes.
     pub nodes: Vec<String>,
+    /// The reason.
     pub why: String,
 }
 
-/// A bound.
+/// An upper bound on a count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct AtMost {
+    /// The upper bound.
     pub at_most: usize,
 }
 
-/// Two bounds.
+/// Bounds on the number of pod moves.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Moves {
+    /// The lower bound.
     pub at_least: usize,
-    /// At most: each time to a node whose turn is still to come.
+    /// The upper bound, reached if every pod moves to a node that is drained later.
     pub at_most: usize,
 }
 
-/// A node at the time of reading, by which is told what has been done since.
+/// The state of a node when the plan was made.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Baseline {
+    /// Name of the node.
     pub node: String,
-    /// Changes with each start of the machine; empty where it was not told.
+    /// An ID that changes with each boot; empty if the node does not report it.
     #[serde(rename = "bootID")]
     pub boot_id: String,
+    /// Version of the kubelet.
     pub kubelet_version: String,
+    /// Whether the node was cordoned.
     pub cordoned: bool,
-    /// Whether its kubelet did not answer.
+    /// Whether the kubelet was unresponsive.
     #[serde(skip)]
     pub silent: bool,
-    /// Tells it from a node of this name in another cluster; empty where it was not read.
+    /// Distinguishes nodes of the same name in different clusters; empty if it was not read.
     #[serde(skip)]
     pub uid: String,
 }

@@ -5,77 +5,86 @@ use serde::Serialize;
 use crate::document::finding::Verdict;
 use crate::document::header::Header;
 
-/// What `drain` prints.
+/// The result of a real drain.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct DrainReport {
     #[serde(flatten)]
     pub header: Header,
+    /// Names of the nodes.
     pub nodes: Vec<String>,
+    /// Verdict of the preflight.
     pub preflight: Verdict,
-    /// `drained`, `stopped`, `stuck`, `failed`, `declined`, `refused` or `interrupted`.
+    /// How the drain ended.
     pub outcome: Outcome,
-    /// Why it did not end as wanted; `null` where it did.
+    /// Why the drain did not succeed; `null` if it did.
     pub because: Option<String>,
-    /// Pods that went, `namespace/name`.
+    /// Pods that were evicted, as `namespace/name`.
     pub evicted: Vec<String>,
-    /// Pods that kubectl would have removed and that are still there.
+    /// Pods that should have been evicted and remain, as `namespace/name`.
     pub left: Vec<String>,
-    /// Leaders that moved.
+    /// Leader changes during the drain.
     pub leaders: Vec<LeaderMove>,
-    /// What stopped being served though the preflight did not say so.
+    /// Services that became unavailable although the preflight did not predict it, as
+    /// `namespace/name`.
     pub unforeseen: Vec<String>,
-    /// Nodes that are cordoned now, and whether they were before.
+    /// Cordon state of each node.
     pub cordoned: Vec<Cordon>,
-    /// The command lines that were run.
+    /// Commands that were run.
     pub commands: Vec<String>,
-    /// The command line that takes the cordons back.
+    /// Command that undoes the cordons.
     pub undo_command: String,
-    /// The command lines that put back what a way out changed and what is still so.
+    /// Commands that revert the changes made to prepare the drain.
     pub restore_commands: Vec<String>,
 }
 
-/// How it ended.
+/// The outcome of a real drain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum Outcome {
-    /// No pod is left that had to go, and nothing unforeseen happened.
+    /// Every pod that had to be evicted is gone.
     Drained,
-    /// Something was no longer served, or somebody uncordoned.
+    /// The drain was stopped because something unpredicted happened.
     Stopped,
-    /// Nothing moved for too long.
+    /// The drain made no progress for too long.
     Stuck,
-    /// kubectl ended with an error, and pods are left.
+    /// kubectl exited with an error, or the connection to the cluster was lost.
     Failed,
-    /// The answer was no.
+    /// The user declined the confirmation prompt.
     Declined,
-    /// The preflight does not allow it.
+    /// The preflight advised against the drain.
     Refused,
-    /// Ctrl-C.
+    /// The user pressed Ctrl-C.
     Interrupted,
 }
 
-/// A leader that moved.
+/// A leader change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct LeaderMove {
-    /// Lease, `namespace/name`.
+    /// The Lease, as `namespace/name`.
     pub lease: String,
-    /// Holder before.
+    /// The previous holder.
     pub from: String,
-    /// Holder after; empty while there is none.
+    /// The new holder; empty if there is none yet.
     pub to: String,
-    /// Seconds without a holder, as seen once a second.
+    /// Seconds without a holder, sampled once a second.
     pub gap_seconds: u64,
 }
 
-/// Whether a node is cordoned.
+/// The cordon state of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Cordon {
+    /// Name of the node.
     pub node: String,
+    /// Whether it was cordoned before the drain.
     pub before: bool,
-    /// Now.
+    /// Whether it is cordoned now.
     pub after: bool,
 }
 

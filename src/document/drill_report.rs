@@ -4,68 +4,78 @@ use serde::Serialize;
 
 use crate::document::header::Header;
 
-/// What `failover-drill` prints.
+/// The result of a failover drill.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct DrillReport {
     #[serde(flatten)]
     pub header: Header,
-    /// Node of the leader, which was drained.
+    /// The leader's node, which was drained.
     pub node: String,
-    /// Lease, `namespace/name`.
+    /// The Lease, as `namespace/name`.
     pub lease: String,
-    /// Holder before.
+    /// The previous holder.
     pub from: String,
-    /// Holder after; `null` where there was none in time.
+    /// The new holder; `null` if no replica took over in time.
     pub to: Option<String>,
-    /// Whether the leader emptied the lease when it ended.
+    /// Whether the leader released the Lease when it exited.
     pub released: bool,
+    /// Seconds without a leader; `null` if no replica took over.
+    #[cfg_attr(test, schemars(range(min = 0)))]
     pub without_leader_seconds: Option<f64>,
-    /// Seconds from the start of the drain to the new leader.
+    /// Seconds from the start of the drain until the takeover; `null` if no replica took over.
+    #[cfg_attr(test, schemars(range(min = 0)))]
     pub since_drain_seconds: Option<f64>,
-    /// What the preflight said of the time without a leader, in seconds.
+    /// Predicted minimum and maximum seconds without a leader; `null` if there was no prediction.
     pub foretold_seconds: Option<[u32; 2]>,
-    /// What was asked meanwhile.
+    /// Results of the probes, which ran once a second.
     pub probes: Vec<ProbeResult>,
-    /// Whether the node takes pods again.
+    /// Whether the node accepts pods again.
     pub uncordoned: bool,
-    /// `passed`, `failed`, `aborted`, `declined` or `refused`.
+    /// How the drill ended.
     pub outcome: DrillOutcome,
-    /// Why it did not pass; `null` where it did.
+    /// Why the drill did not pass; `null` if it did.
     pub because: Option<String>,
-    /// What to do where it was refused, and the command for it.
+    /// The next step after a refusal, and its command.
     #[serde(skip)]
     pub way_on: Option<(String, String)>,
-    /// The command line that uncordons the node.
+    /// Command that uncordons the node.
     pub undo_command: String,
 }
 
-/// How a drill ended.
+/// The outcome of a failover drill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum DrillOutcome {
-    /// Another replica took over in time, and everything was answered.
+    /// Another replica took over in time, and every probe was answered.
     Passed,
-    /// It was too slow, or something was not answered.
+    /// The takeover was too slow, or a probe was not answered.
     Failed,
-    /// It was broken off.
+    /// The drill was stopped early.
     Aborted,
-    /// The answer was no.
+    /// The user declined the confirmation prompt.
     Declined,
-    /// Something spoke against it before.
+    /// A check before the drill advised against it.
     Refused,
 }
 
-/// Something that was asked again and again.
+/// The result of one probe.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct ProbeResult {
+    /// The API path that was requested, or a description of the probe.
     pub name: String,
-    /// `kept` or `new`: whether all requests went over one connection.
+    /// `kept`: all requests share one connection. `new`: each request opens its own.
+    #[cfg_attr(test, schemars(extend("enum" = ["kept", "new"])))]
     pub connection: &'static str,
+    /// Number of requests.
     pub requests: usize,
-    /// Those without a good answer.
+    /// Number of failed requests.
     pub failed: usize,
-    /// From the last good answer before to the first after, in seconds.
+    /// Longest time between two successful responses, in seconds; 0 if no request failed.
+    #[cfg_attr(test, schemars(range(min = 0)))]
     pub longest_gap_seconds: f64,
 }

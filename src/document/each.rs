@@ -12,63 +12,68 @@ use crate::document::preflight::{DrainResult, Span, WorkloadLoss};
 use crate::document::provided::Provided;
 use crate::document::run::{DrainerInfo, OtherDrainer};
 
-/// What `drain-preflight --each` prints.
+/// Predictions for draining each node on its own.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct DrainPreflights {
     #[serde(flatten)]
     pub header: Header,
-    /// Flags that the verdicts hold for.
+    /// The `kubectl drain` flags that the verdicts assume.
     pub flags: Vec<String>,
-    /// The worst of the verdicts.
+    /// The worst verdict of the nodes.
     pub verdict: Verdict,
-    /// Each node as if drained alone, worst first.
+    /// The prediction for each node, worst first.
     pub nodes: Vec<NodePreflight>,
-    /// Findings of all nodes, worst first, without those that are info.
+    /// Findings of all nodes except those of severity `info`, worst first. Each names the drained
+    /// node.
     pub findings: Vec<Finding>,
-    /// What was not assessed of any node.
+    /// Checks that could not be made, across all nodes.
     pub not_assessed: Vec<NotAssessed>,
-    /// The drainer that the rows hold for; absent for kubectl.
+    /// The drainer that the predictions assume; absent for kubectl.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by: Option<DrainerInfo>,
-    /// What those who mostly drain these nodes would do.
+    /// Predictions for the tools that usually drain these nodes; absent if none is known.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub other_drainers: Vec<OtherDrainer>,
 }
 
-/// One node, as if drained alone.
+/// A summary of the prediction for draining one node on its own.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct NodePreflight {
+    /// Name of the node.
     pub node: String,
+    /// Verdict for this node.
     pub verdict: Verdict,
-    /// Whether the verdict leaves out findings that the caller accepted.
+    /// Whether the verdict excludes findings that the user accepted.
     pub accepted: bool,
-    /// How its drain ends, in the worst case.
+    /// The worst possible outcome.
+    #[cfg_attr(test, schemars(extend("not" = {"const": "not-reached"})))]
     pub outcome: DrainOutcome,
-    /// Whether every path ends so.
+    /// Whether that outcome is certain.
     pub certainty: Certainty,
-    /// Why, in one sentence.
+    /// The reason for the outcome, in one sentence.
     pub why: String,
-    /// Pods that go.
+    /// Number of evicted pods.
     pub evicted: usize,
-    /// Codes of its findings, worst first, each once.
+    /// Distinct codes of its findings, worst first.
     pub codes: Vec<Code>,
-    /// The finding that decides its verdict, in one sentence; `null` where none does.
+    /// The finding that decides the verdict, in one sentence; `null` if there is none.
     pub worst: Option<String>,
-    /// How many replacements find no node.
+    /// Number of replacements that fit on no node.
     pub pending_pods: Span,
-    /// Workloads that have no Ready pod until the uncordon, or may have none,
-    /// `kind/namespace/name`.
+    /// Workloads that may have no Ready pod until the uncordon, as `kind/namespace/name`.
     pub gone: Vec<String>,
-    /// Workloads that have none while their only pods move.
+    /// Number of workloads that have no Ready pod while their pods move.
     pub away: usize,
-    /// Both kinds, the worst first.
+    /// The workloads of both `gone` and `away`, worst first.
     #[serde(skip)]
     pub down: Vec<Downtime>,
-    /// Leaders that move.
+    /// Number of leader changes.
     pub leaders: usize,
-    /// What an `unknown` comes to if what is missing changes nothing.
+    /// The result if the missing information changes nothing; only for an `unknown` verdict.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub provided: Option<Provided>,
 }

@@ -5,28 +5,35 @@ use serde::Serialize;
 use crate::document::codes::Code;
 use crate::document::header::API_VERSION;
 
-/// What `explain` prints.
+/// Explanations of finding codes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Explanation {
+    /// Version of the document format.
     pub api_version: &'static str,
+    /// Kind of the document.
     pub kind: &'static str,
+    /// Version of the tool that wrote the document.
     pub tool_version: &'static str,
-    /// The code asked about, or every code.
+    /// The requested code, or all codes.
     pub codes: Vec<Explained>,
 }
 
-/// A code, explained.
+/// The explanation of one finding code.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Explained {
+    /// The finding code.
+    #[cfg_attr(test, schemars(with = "String"))]
     pub code: Code,
-    /// The severities that findings with it can have.
+    /// The severities that its findings can have, the usual one first.
+    #[cfg_attr(test, schemars(with = "Vec<super::finding::Severity>", length(min = 1)))]
     pub severities: Vec<&'static str>,
-    /// What it means, in one sentence.
+    /// Its meaning, in one sentence.
     pub meaning: &'static str,
-    /// When it is raised and when not, an example, how to fix it, and the rule behind it, as
-    /// Markdown.
+    /// A Markdown page: when the finding is raised, an example, the fix, and the underlying rule.
     pub page: &'static str,
 }
 

@@ -6,17 +6,18 @@ use crate::document::codes::Code;
 use crate::text::arguments;
 use crate::text::excerpt::Excerpt;
 
-/// How bad a finding is. The order is the one in which severities outrank each other.
+/// The severity of a finding, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Severity {
-    /// Worth knowing; no influence on the verdict.
+    /// Informational; does not affect the verdict.
     Info,
-    /// Something shrinks, pauses or is lost, or worse may happen.
+    /// Something loses capacity, pauses or is lost, or something worse may happen.
     AtRisk,
-    /// Something that could change the answer is not known.
+    /// Information that could change the verdict is missing.
     Unknown,
-    /// The drain does not succeed, or something is gone.
+    /// The operation fails, or something becomes unavailable.
     Unsafe,
 }
 
@@ -31,13 +32,14 @@ impl Severity {
     }
 }
 
-/// Whether something happens on every path or on some.
+/// Whether something happens in every possible run or only in some.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Certainty {
-    /// On some paths: it depends on the scheduler's choice, or on timing.
+    /// It depends on the scheduler's choices or on timing.
     Possible,
-    /// On every path.
+    /// It happens in every run.
     Certain,
 }
 
@@ -50,17 +52,18 @@ impl Certainty {
     }
 }
 
-/// The one-word answer.
+/// The overall result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
-    /// Everything that matters was read, and nothing bad happens.
+    /// Everything relevant was read, and no finding above `info` counts.
     Safe,
-    /// It shrinks, pauses or loses something, or worse may happen.
+    /// Something loses capacity, pauses or is lost, or something worse may happen.
     AtRisk,
-    /// Something that could change the answer is not known.
+    /// Information that could change the verdict is missing.
     Unknown,
-    /// The drain does not succeed, or something is gone.
+    /// The operation fails, or something becomes unavailable.
     Unsafe,
 }
 
@@ -90,13 +93,16 @@ impl Verdict {
     }
 }
 
-/// The object that a finding is about.
+/// A reference to a Kubernetes object.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct ObjectRef {
+    /// Kind of the object, such as `Deployment`.
     pub kind: String,
-    /// Namespace; `null` for cluster-scoped objects.
+    /// Namespace of the object; `null` if it is cluster-scoped.
     pub namespace: Option<String>,
+    /// Name of the object.
     pub name: String,
 }
 
@@ -115,6 +121,7 @@ pub enum Helps {
 
 /// The exact next step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Remedy {
     /// What to do, in words.
@@ -187,55 +194,59 @@ impl Remedy {
     }
 }
 
-/// A place in a file.
+/// A position in a file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Location {
-    /// The file, as it was named.
+    /// The file name as given, or `standard input`.
     pub file: String,
-    /// Line, from 1.
+    /// Line number, starting at 1.
+    #[cfg_attr(test, schemars(range(min = 1)))]
     pub line: usize,
-    /// Column in characters, from 1.
+    /// Column in characters, starting at 1.
+    #[cfg_attr(test, schemars(range(min = 1)))]
     pub column: usize,
-    /// The line itself.
+    /// The text of the line.
     #[serde(skip)]
     pub excerpt: Excerpt,
 }
 
-/// One thing found.
+/// A problem or a notable fact.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Finding {
-    /// Code, by which it is explained and accepted.
+    /// The code that `explain` and `--accept` take.
     pub code: Code,
-    /// How bad.
+    /// The verdict is the worst severity among the findings that are not accepted.
     pub severity: Severity,
-    /// On every path or on some.
+    /// Whether it is certain to happen.
     pub certainty: Certainty,
-    /// What it is about.
+    /// The affected object.
     pub object: ObjectRef,
-    /// Node concerned, if one is.
+    /// The affected node; `null` if there is none.
     pub node: Option<String>,
     /// What happens, in one sentence.
     pub message: String,
-    /// Facts from the cluster that show it.
+    /// Facts from the cluster that support the finding.
     pub evidence: Vec<String>,
-    /// What follows, and for whom.
+    /// The impact, and who is affected.
     pub consequence: String,
-    /// What to do next.
+    /// The suggested next step.
     pub remedy: Remedy,
-    /// What else may help, in the order in which it is tried; the last may be words alone.
+    /// Alternative remedies, in the order in which they are tried. The last may have no command.
     #[serde(skip)]
     pub otherwise: Vec<Remedy>,
-    /// Whether it only costs replicas of a workload that keeps a Ready pod.
+    /// Whether the workload only loses replicas and keeps a Ready pod.
     #[serde(skip)]
     pub stays_up: bool,
-    /// Whether the caller accepted it: shown, but out of the verdict.
+    /// Whether the user accepted the finding. It is then shown but excluded from the verdict.
     pub accepted: bool,
-    /// Place in a file that it is about.
+    /// The position in a file that the finding refers to; absent if there is none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub location: Option<Location>,
-    /// Path of the values key that it is about.
+    /// Dotted path of the Helm values key that the finding refers to; absent if there is none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub values_key: Option<String>,
 }
@@ -292,29 +303,32 @@ impl Finding {
     }
 }
 
-/// A right that was missing.
+/// A missing RBAC permission.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct MissingRight {
-    /// Verb, such as `list`.
+    /// The verb, such as `list`.
     pub verb: String,
     /// API group; empty for the core group.
     pub group: String,
-    /// Resource, plural.
+    /// Plural name of the resource.
     pub resource: String,
-    /// Namespace; `null` where the right is needed in the whole cluster.
+    /// The namespace; `null` if the permission is needed cluster-wide.
     pub namespace: Option<String>,
 }
 
-/// Something that was not assessed.
+/// A check that could not be made.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct NotAssessed {
+    /// The subject of the check.
     pub what: String,
-    /// Why, and what it would have decided.
+    /// Why it could not be made, and what it would have decided.
     pub why: String,
-    /// Whether the verdict could be another with it.
+    /// Whether the check could change the verdict.
     pub affects_verdict: bool,
-    /// The right that would make it readable.
+    /// The permission that the check needs; `null` if no permission is missing.
     pub missing_right: Option<MissingRight>,
 }

@@ -8,47 +8,57 @@ use crate::document::provided::Provided;
 /// `apiVersion` of every document.
 pub const API_VERSION: &str = "gpustack-ha/v1";
 
-/// The cluster that was asked.
+/// The cluster that was read. A field is `null` if the input does not provide it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "cluster"))]
 #[serde(rename_all = "camelCase")]
 pub struct ClusterInfo {
-    /// kubeconfig context.
+    /// The kubeconfig context.
     pub context: Option<String>,
     /// URL of the API server.
     pub server: Option<String>,
+    /// Version of the API server, such as `v1.36.3`.
     pub server_version: Option<String>,
 }
 
-/// The install that was found.
+/// A GPUStack installation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "install"))]
 #[serde(rename_all = "camelCase")]
 pub struct InstallInfo {
-    /// Helm release.
+    /// Name of the Helm release.
     pub release: String,
+    /// Namespace of the release.
     pub namespace: String,
-    /// Version of the chart, as its labels say.
+    /// Version of the chart; `null` if the labels do not give it.
     pub chart_version: Option<String>,
 }
 
-/// What every document starts with.
+/// The fields that all documents about a cluster share.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Header {
+    /// Version of the document format.
     pub api_version: &'static str,
     /// Kind of the document.
     pub kind: &'static str,
+    /// Version of the tool that wrote the document.
     pub tool_version: &'static str,
+    /// The cluster that the objects came from.
     pub cluster: ClusterInfo,
-    /// `live` or `files`.
+    /// `live`: read from an API server. `files`: read from files.
+    #[cfg_attr(test, schemars(extend("enum" = ["live", "files"])))]
     pub source: &'static str,
-    /// When the objects were read (RFC 3339), by the API server's clock; `null` for files that do
-    /// not say.
+    /// When the objects were read (RFC 3339), by the API server's clock; `null` for files without a
+    /// capture time.
+    #[cfg_attr(test, schemars(extend("format" = "date-time")))]
     pub observed_at: Option<String>,
-    /// Install, or `null` where none was found.
+    /// The GPUStack installation; `null` if none was found.
     pub install: Option<InstallInfo>,
-    /// What the answer supposes, as it was not read.
+    /// Assumptions made about data that was not read.
     pub assumed: Vec<Assumed>,
-    /// What an `unknown` comes to if what is missing changes nothing.
+    /// The result if the missing information changes nothing; only for an `unknown` verdict.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub provided: Option<Provided>,
 }

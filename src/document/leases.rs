@@ -7,86 +7,99 @@ use crate::document::view::View;
 /// What `leases` prints.
 pub type LeaseStatus = View<Leases>;
 
+/// Leader-election Leases and their holders.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Leases {
-    /// Leases, those of components in their order, then the others by name.
+    /// The Leases of GPUStack's components in component order, then the others by name.
     pub leases: Vec<LeaseRow>,
-    /// Leases that should exist and do not.
+    /// Leases that should exist but do not.
     pub missing: Vec<MissingLease>,
-    /// Workloads of components, `kind/name`, whose replicas elect nobody by their arguments.
+    /// Components whose arguments turn leader election off, as `kind/name`.
     pub without_election: Vec<String>,
 }
 
-/// A lease.
+/// A Lease.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "lease"))]
 #[serde(rename_all = "camelCase")]
 pub struct LeaseRow {
+    /// Name of the Lease.
     pub name: String,
+    /// Namespace of the Lease.
     pub namespace: String,
-    /// Workload whose replicas elect its holder, `kind/name`; `null` for a lease that no
-    /// component's election is known to use.
+    /// The workload whose replicas compete for it, as `kind/name`; `null` if no known component
+    /// uses it.
     pub component: Option<String>,
-    /// What of the component is led, such as `csi-provisioner`; `null` as above.
+    /// The part of the component that is led, such as `csi-provisioner`; `null` if `component` is.
     pub of: Option<String>,
-    /// `spec.holderIdentity`, untrusted text; empty where it was released.
+    /// `spec.holderIdentity`, which is untrusted text; empty if the Lease was released.
     pub holder_identity: String,
-    /// Who that is; `null` where it is nobody, or neither pod nor node can be told.
+    /// The holder; `null` if there is none, or neither its pod nor its node can be identified.
     pub holder: Option<LeaseHolder>,
-    /// Why it is nobody, or which pod it is cannot be told; `null` where it is a pod.
+    /// Why no pod was identified as the holder; `null` if one was.
     pub holder_unknown: Option<String>,
     /// Seconds since the last renewal, by the API server's clock; `null` without a capture time or
     /// a renewal.
     pub age_seconds: Option<i64>,
     /// Seconds that a standby waits after the last renewal.
     pub duration_seconds: i64,
-    /// Whether it ran out; `null` without a capture time or a renewal.
+    /// Whether the Lease has expired; `null` without a capture time or a renewal.
     pub stale: Option<bool>,
-    /// How often it moved.
+    /// Number of times that the holder has changed.
     pub transitions: i64,
-    /// Whether a holder that ends cleanly releases it; `null` where that is not known.
+    /// Whether the holder releases the Lease on a clean exit; `null` if unknown.
     pub released_on_exit: Option<bool>,
-    /// Pods that could take over if the holder's node were lost: they run, on another node.
+    /// Running pods on other nodes that could take over if the holder's node were lost.
     pub successors: Vec<String>,
     /// Nodes of those pods, in the same order.
     pub successor_nodes: Vec<String>,
-    /// Pods that could not, and why.
+    /// Pods that could not take over.
     pub others: Vec<NoSuccessor>,
-    /// Shortest and longest time without a leader after its holder ends cleanly, in seconds; `null`
-    /// where nobody could take over.
+    /// Minimum and maximum seconds without a leader after a clean exit of the holder; `null` if no
+    /// pod could take over.
     pub gap_after_exit: Option<[i64; 2]>,
-    /// The same after the holder's node is lost.
+    /// Minimum and maximum seconds without a leader after the loss of the holder's node; `null` if
+    /// no pod could take over.
     pub gap_after_loss: Option<[i64; 2]>,
 }
 
-/// Who holds a lease.
+/// The holder of a Lease.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "holder"))]
 #[serde(rename_all = "camelCase")]
 pub struct LeaseHolder {
-    /// Pod; `null` where only the node is known, as several replicas are on it.
+    /// Name of the pod; `null` if only the node is known, because several replicas run on it.
     pub pod: Option<String>,
-    /// Node; `null` where the pod has none.
+    /// Name of the node; `null` if the pod has none.
     pub node: Option<String>,
 }
 
-/// A pod that could not take over.
+/// A pod that could not take over a Lease.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "other"))]
 #[serde(rename_all = "camelCase")]
 pub struct NoSuccessor {
+    /// Name of the pod.
     pub pod: String,
-    /// Why not.
+    /// The reason.
     pub why: String,
 }
 
-/// A lease that should exist.
+/// A Lease that should exist but does not.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "missing"))]
 #[serde(rename_all = "camelCase")]
 pub struct MissingLease {
+    /// Name of the Lease.
     pub name: String,
+    /// Namespace of the Lease.
     pub namespace: String,
-    /// Workload whose replicas should elect its holder, `kind/name`.
+    /// The workload whose replicas should compete for it, as `kind/name`.
     pub component: String,
-    /// Kind of the object by which they elect: `Lease`, or by their arguments `ConfigMap` or
-    /// `Endpoints`.
+    /// Kind of the lock object, according to the replicas' arguments. `ConfigMap` and `Endpoints`
+    /// locks are not read.
+    #[cfg_attr(test, schemars(extend("enum" = ["Lease", "ConfigMap", "Endpoints"])))]
     pub lock: &'static str,
 }

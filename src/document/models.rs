@@ -2,39 +2,43 @@
 
 use serde::Serialize;
 
-/// What becomes of a model's pod in the drain.
+/// The effect of a drain on a model's pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum ModelFate {
-    /// It is not evicted.
+    /// The pod is not evicted.
     Stays,
-    /// It is evicted, and GPUStack starts it on the same node again.
+    /// The pod is evicted, and GPUStack restarts it on the same node.
     Returns,
-    /// It is evicted, and its successor waits for the uncordon.
+    /// The pod is evicted, and its replacement waits for the uncordon.
     Waits,
-    /// It is evicted, and no worker of GPUStack's is there: its server may start it elsewhere.
+    /// The pod is evicted, and GPUStack's server may start it on another node.
     Moves,
 }
 
 /// A model's pod on a drained node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct ServedModel {
-    /// Model, as GPUStack calls it.
+    /// Name of the model in GPUStack.
     pub model: String,
-    /// Namespace of its pod.
+    /// Namespace of the pod.
     pub namespace: String,
+    /// Name of the pod.
     pub pod: String,
+    /// Node of the pod.
     pub node: String,
-    /// Other nodes that the same replica runs on: it ends as a whole.
+    /// Other nodes that the same replica runs on. The replica stops on all of them.
     pub spans: Vec<String>,
-    /// Nodes off the drained ones with another replica; `null` where that was not read.
+    /// Nodes outside the drain that have another replica; `null` if they were not read.
     pub replicas_on: Option<Vec<String>>,
-    /// The pod that starts it again; `null` where none runs on the node.
+    /// The pod that restarts the model; `null` if none runs on the node.
     pub started_again_by: Option<String>,
-    /// What becomes of it.
+    /// The effect of the drain on the pod.
     pub fate: ModelFate,
-    /// How often it is loaded because of the drain and a reboot after it.
+    /// Number of model loads caused by the drain and a following reboot.
     pub loads: usize,
 }
 
@@ -59,12 +63,13 @@ impl ServedModel {
     }
 }
 
-/// A step of the way on which no model is interrupted.
+/// A step in moving models without interrupting them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct MovingStep {
-    /// What it does.
+    /// Description of the step.
     pub text: String,
-    /// The command lines, one after the other.
+    /// Commands to run, in order.
     pub commands: Vec<String>,
 }

@@ -2,21 +2,22 @@
 
 use serde::Serialize;
 
-/// How a drain ends. The order is the one in which outcomes outrank each other.
+/// The outcome of a drain. Later values take precedence over earlier ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum DrainOutcome {
-    /// Every pod to be removed is gone, and kubectl exits 0.
+    /// Every pod that has to be removed is gone, and kubectl exits with 0.
     Finishes,
-    /// An earlier node never ends, so that kubectl does not come to this one.
+    /// kubectl does not reach this node, because an earlier node never finishes.
     NotReached,
-    /// kubectl's filters refuse the node: cordoned, nothing evicted.
+    /// A kubectl filter refuses the node. It is cordoned, but nothing is evicted.
     Refused,
     /// An eviction or a wait ends with an error.
     Fails,
-    /// It goes on until somebody acts.
+    /// The drain continues until someone intervenes.
     Hangs,
-    /// Not decidable from what was read.
+    /// The outcome cannot be decided from the data that was read.
     Unknown,
 }
 

@@ -7,19 +7,22 @@ use crate::document::view::View;
 /// What `placement` prints.
 pub type Placement = View<Components>;
 
+/// The placement of workloads on nodes.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Components {
-    /// Components, or with `--all` every workload but DaemonSets and Jobs.
+    /// GPUStack's components. With `--all`, every workload except DaemonSets and Jobs.
     pub components: Vec<ComponentPlacement>,
-    /// DaemonSets, which no drain moves.
+    /// DaemonSets, whose pods a drain does not move.
     pub daemon_sets: Vec<DaemonSetCount>,
-    /// The nodes that hold replicas.
+    /// Nodes that run replicas.
     pub nodes: Vec<NodeState>,
 }
 
-/// Where a component's replicas are, and what losing a node would take.
+/// The placement of a workload's replicas, and the effect of losing a node or a zone.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "component"))]
 #[serde(rename_all = "camelCase")]
 pub struct ComponentPlacement {
     /// Name of the workload.
@@ -28,81 +31,84 @@ pub struct ComponentPlacement {
     pub kind: String,
     /// Namespace of the workload.
     pub namespace: String,
-    /// Replicas wanted; `null` where that is not known.
+    /// Desired replicas; `null` if unknown.
     pub desired: Option<i64>,
-    /// Replicas that are Ready on a node that answers.
+    /// Number of Ready replicas on responsive nodes.
     pub ready: i64,
-    /// Pods that lead, once each.
+    /// Distinct names of the pods that are leaders.
     pub leaders: Vec<String>,
-    /// Nodes that leaders are on, once each; also where several replicas share one and nobody can
-    /// tell which leads.
+    /// Distinct nodes that run a leader, including nodes where the leader is one of several
+    /// replicas and cannot be identified.
     pub leader_nodes: Vec<String>,
-    /// Whether its replicas elect a leader, by their arguments; `null` for what is no component of
-    /// GPUStack.
+    /// Whether the replicas elect a leader, according to their arguments; `null` if the workload is
+    /// not a GPUStack component.
     pub elects: Option<bool>,
-    /// How its elections stand.
+    /// State of each leader election.
     pub elections: Vec<ElectionState>,
-    /// Replicas, by name.
+    /// Replicas, sorted by name.
     pub replicas: Vec<Replica>,
-    /// What the API server calls and it answers: `webhook/NAME`, `apiservice/NAME`,
+    /// The API server extensions that it serves, as `webhook/NAME`, `apiservice/NAME` or
     /// `conversion/NAME`.
     pub serves: Vec<String>,
-    /// Of that, what nobody answers now.
+    /// The subset of `serves` that is unavailable now.
     pub unserved: Vec<String>,
-    /// What the loss of each node with replicas would take.
+    /// The effect of losing each node that runs a replica.
     pub loss_of_node: Vec<LossOfNode>,
-    /// What the loss of each zone with replicas would take.
+    /// The effect of losing each zone that runs a replica.
     pub loss_of_zone: Vec<LossOfZone>,
 }
 
-/// How an election stands.
+/// The state of a leader election.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "election"))]
 #[serde(rename_all = "camelCase")]
 pub struct ElectionState {
-    /// Name of the lease.
+    /// Name of the Lease.
     pub lease: String,
-    /// What is led, such as `csi-provisioner`.
+    /// The part of the component that is led, such as `csi-provisioner`.
     pub of: String,
-    /// Whether somebody leads.
+    /// State of the Lease.
     pub state: Leadership,
-    /// Shortest and longest time without a leader after the leader's node is lost, in seconds;
-    /// `null` where nobody leads, or nobody could take over.
+    /// Minimum and maximum seconds without a leader after the loss of the leader's node; `null` if
+    /// there is no leader or no pod could take over.
     pub gap_after_loss: Option<[i64; 2]>,
 }
 
-/// Whether somebody leads.
+/// The state of an election's Lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Leadership {
-    /// A replica that runs holds the lease.
+    /// A running replica holds the Lease.
     Held,
-    /// Its holder gave it up, and nobody has taken it yet.
+    /// The holder released the Lease, and no replica has acquired it yet.
     Released,
-    /// Nobody renewed it for longer than it lasts.
+    /// The Lease has expired.
     Stale,
-    /// Who holds it does not run.
+    /// The holder is not running.
     HolderGone,
-    /// There is no such lease.
+    /// The Lease does not exist.
     Missing,
-    /// The replicas lock something else than a lease, which is not read.
+    /// The replicas lock another kind of object, which is not read.
     NoLease,
-    /// What would tell was not read.
+    /// The necessary objects were not read.
     Unknown,
 }
 
-/// What has become of a replica.
+/// The state of a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum ReplicaState {
-    /// It is Ready, on a node that answers.
+    /// The pod is Ready on a responsive node.
     Ready,
-    /// It runs and is not Ready.
+    /// The pod is running but not Ready.
     NotReady,
-    /// It waits for a node, or for its containers to start.
+    /// The pod is waiting for a node, or for its containers to start.
     Pending,
-    /// A container ends again and again.
+    /// A container exits repeatedly.
     CrashLoops,
-    /// It is being deleted.
+    /// The pod is being deleted.
     Terminating,
 }
 
@@ -129,75 +135,87 @@ impl ReplicaState {
     }
 }
 
-/// A replica.
+/// A replica of a workload.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Replica {
+    /// Name of the pod.
     pub pod: String,
-    /// Node; `null` where it has none yet.
+    /// Node of the pod; `null` if it is not scheduled yet.
     pub node: Option<String>,
-    /// Zone of the node; `null` where no label tells.
+    /// Zone of the node; `null` if it has no zone label.
     pub zone: Option<String>,
-    /// Region of the node; `null` where no label tells.
+    /// Region of the node; `null` if it has no region label.
     pub region: Option<String>,
+    /// State of the pod.
     pub state: ReplicaState,
-    /// Why it is not Ready; `null` where it is, or nothing tells.
+    /// Why the pod is not Ready; `null` if it is Ready or the reason is unknown.
     pub reason: Option<String>,
-    /// Names of the leases that it holds.
+    /// Names of the Leases that it holds.
     pub leads: Vec<String>,
 }
 
-/// What the loss of a node would take of a component.
+/// The effect of losing a node on a workload.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct LossOfNode {
+    /// Name of the node.
     pub node: String,
-    /// Ready replicas elsewhere.
+    /// Number of Ready replicas on other nodes.
     pub left: i64,
-    /// What the API server calls and nobody would answer: `webhook/NAME`, `apiservice/NAME`,
+    /// API server extensions that would be unavailable, as `webhook/NAME`, `apiservice/NAME` or
     /// `conversion/NAME`.
     pub unserved: Vec<String>,
 }
 
-/// What the loss of a zone would take of a component.
+/// The effect of losing a zone on a workload.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct LossOfZone {
+    /// Name of the zone.
     pub zone: String,
-    /// Ready replicas elsewhere.
+    /// Number of Ready replicas in other zones.
     pub left: i64,
-    /// What the API server calls and nobody would answer: `webhook/NAME`, `apiservice/NAME`,
+    /// API server extensions that would be unavailable, as `webhook/NAME`, `apiservice/NAME` or
     /// `conversion/NAME`.
     pub unserved: Vec<String>,
 }
 
-/// A DaemonSet.
+/// The pod counts of a DaemonSet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "daemonSet"))]
 #[serde(rename_all = "camelCase")]
 pub struct DaemonSetCount {
+    /// Name of the DaemonSet.
     pub name: String,
+    /// Namespace of the DaemonSet.
     pub namespace: String,
-    /// Nodes that should run a pod.
+    /// Number of nodes that should run a pod.
     pub desired: i64,
-    /// Nodes whose pod is Ready.
+    /// Number of nodes whose pod is Ready.
     pub ready: i64,
 }
 
-/// A node that holds replicas.
+/// A node that runs replicas.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "node"))]
 #[serde(rename_all = "camelCase")]
 pub struct NodeState {
+    /// Name of the node.
     pub name: String,
-    /// Zone; `null` where no label tells.
+    /// Zone of the node; `null` if it has no zone label.
     pub zone: Option<String>,
-    /// Region; `null` where no label tells.
+    /// Region of the node; `null` if it has no region label.
     pub region: Option<String>,
-    /// Whether its kubelet answers; `null` where the node was not read.
+    /// Whether the kubelet is responsive; `null` if the node was not read.
     pub ready: Option<bool>,
-    /// Whether it is cordoned; `null` where the node was not read.
+    /// Whether the node is cordoned; `null` if the node was not read.
     pub cordoned: Option<bool>,
-    /// Its taints that keep pods away, as kubectl writes them.
+    /// Taints that keep pods off the node, in kubectl's notation.
     pub taints: Vec<String>,
-    /// Names of the components with replicas on it.
+    /// Names of the workloads that have replicas on the node.
     pub components: Vec<String>,
 }

@@ -105,6 +105,7 @@ impl Way {
 
 /// A way out of a drain that does not finish, or takes something down. It was simulated.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "way"))]
 #[serde(rename_all = "camelCase")]
 pub struct Way {
     /// What goes down all the same, and until when.

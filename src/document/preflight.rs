@@ -16,48 +16,53 @@ use crate::document::plan::Way;
 use crate::document::run::OtherDrainer;
 use crate::kubernetes::workloads::WorkloadKey;
 
-/// How the whole `kubectl drain` ends.
+/// The outcome of a whole drain.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct DrainResult {
-    /// The worst that can be reached.
+    /// The worst possible outcome.
+    #[cfg_attr(test, schemars(extend("not" = {"const": "not-reached"})))]
     pub outcome: DrainOutcome,
-    /// Whether every path ends so.
+    /// Whether that outcome is certain.
     pub certainty: Certainty,
-    /// Why, in one sentence.
+    /// The reason for the outcome, in one sentence.
     pub why: String,
-    /// Node by node, in the order in which kubectl takes them.
+    /// The outcome for each node, in drain order.
     pub per_node: Vec<NodeResult>,
 }
 
-/// How the drain of one node ends.
+/// The outcome of draining one node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct NodeResult {
+    /// Name of the node.
     pub node: String,
-    /// The worst that can be reached.
+    /// The worst possible outcome.
     pub outcome: DrainOutcome,
-    /// Whether every path ends so.
+    /// Whether that outcome is certain.
     pub certainty: Certainty,
-    /// Why, in one sentence; `null` where it just finishes.
+    /// The reason for the outcome, in one sentence; `null` if the drain simply finishes.
     pub why: Option<String>,
 }
 
-/// What the drain does with a pod.
+/// The action that a drain takes on a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Action {
-    /// Evicted, and gone.
+    /// The pod is evicted and removed.
     Evict,
-    /// Deleted without asking budgets, and gone.
+    /// The pod is deleted without checking PDBs.
     Delete,
-    /// Left in place.
+    /// The pod is left in place.
     Keep,
-    /// A kubectl filter refuses it, which ends its node.
+    /// A kubectl filter refuses the pod, which ends the drain of its node.
     Refuse,
-    /// Its eviction ends with an error that is not retried.
+    /// The eviction ends with an error that is not retried.
     Fail,
-    /// Never gone: refused for ever, or accepted and never ended.
+    /// The pod is never removed: its eviction is always rejected, or it never terminates.
     Stuck,
 }
 
@@ -79,25 +84,26 @@ impl Action {
     }
 }
 
-/// What becomes of the replacement of an evicted pod, from harmless to worst.
+/// The outcome for the replacement of an evicted pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum ReplacementOutcome {
-    /// Nothing recreates the pod, or nothing needs to.
+    /// Nothing recreates the pod, or it needs no replacement.
     None,
-    /// Placed on another node, where it can run.
+    /// It is scheduled on another node and can run there.
     Lands,
     /// A scheduling gate holds it.
     Gated,
-    /// No node takes it.
+    /// It fits on no node.
     Pending,
-    /// Its creation is refused.
+    /// Its creation is rejected.
     NotCreated,
-    /// Placed where a port that it binds is taken.
+    /// It is scheduled on a node where a port that it binds is in use.
     CrashLoops,
-    /// Placed where it does not run, or not for long.
+    /// It is scheduled on a node where it cannot keep running.
     NotRunning,
-    /// Not decidable from what was read.
+    /// The outcome cannot be decided from the data that was read.
     Unknown,
 }
 
@@ -116,61 +122,75 @@ impl ReplacementOutcome {
     }
 }
 
-/// Why nodes do not take a replacement, in the scheduler's words.
+/// A reason why nodes reject a replacement pod.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct NodeReason {
+    /// The reason, in the scheduler's wording.
     pub reason: String,
-    /// How many nodes it holds for.
+    /// Number of nodes that it applies to; 0 if the reason is not about nodes.
     pub count: usize,
-    /// Those nodes.
+    /// Names of those nodes.
     pub nodes: Vec<String>,
 }
 
-/// The replacement of an evicted pod: its worst reachable outcome.
+/// The replacement of an evicted pod.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Replacement {
+    /// The worst possible outcome.
     pub outcome: ReplacementOutcome,
-    /// Whether every path ends so.
+    /// Whether that outcome is certain.
     pub certainty: Certainty,
-    /// Nodes it may be placed on, sorted.
+    /// Nodes that it may be scheduled on, sorted by name.
     pub nodes: Shared<Vec<String>>,
-    /// Why the other nodes do not take it, or why it is not created.
+    /// Why the other nodes reject it, or why it is not created.
     pub reasons: Vec<NodeReason>,
 }
 
 /// The controller of a pod.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "owner"))]
 #[serde(rename_all = "camelCase")]
 pub struct OwnerInfo {
+    /// Kind of the controller; `Node` for a static pod.
     pub kind: String,
+    /// Name of the controller.
     pub name: String,
 }
 
 /// A pod on a drained node, and what the drain does with it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "eviction"))]
 #[serde(rename_all = "camelCase")]
 pub struct EvictionRow {
+    /// Name of the pod.
     pub pod: String,
-    /// The pod that was read, where this one has taken its place in an earlier drain.
+    /// The original pod, if this one replaced it in an earlier simulated drain.
     #[serde(skip)]
     pub stands_for: Option<String>,
+    /// Namespace of the pod.
     pub namespace: String,
+    /// Node of the pod.
     pub node: String,
-    /// Its controller.
+    /// Controller of the pod; `null` if it has none.
     pub owner: Option<OwnerInfo>,
-    /// What the drain does with it, in the worst case. Which of a workload's identical pods it is,
-    /// is not told.
+    /// What the drain does with the pod.
     pub action: Action,
-    /// Whether as many of its workload's pods end so on every path.
+    /// Whether the same number of the workload's pods get this action in every run. Identical pods
+    /// are interchangeable.
     pub certainty: Certainty,
-    /// Names of the budgets over it.
+    /// Names of the PDBs that select the pod.
     pub budgets: Vec<String>,
-    /// In which round of its node it goes, from 1; `null` where nothing is sent.
+    /// The eviction round on its node in which the pod is removed, starting at 1; `null` if no
+    /// request is sent.
+    #[cfg_attr(test, schemars(range(min = 1)))]
     pub round: Option<u32>,
+    /// What happens to its replacement.
     pub replacement: Replacement,
-    /// Whether it is stopped but not deleted, and kubectl goes on without it.
+    /// Whether the pod is stopped but not deleted, and kubectl continues without waiting for it.
     #[serde(skip)]
     pub left_terminating: bool,
 }
@@ -188,30 +208,33 @@ impl EvictionRow {
     }
 }
 
-/// Kinds of things that stop being served.
+/// The kind of endpoint that pods serve.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum ServedKind {
     /// An admission webhook configuration.
     Webhook,
     /// An aggregated API.
     ApiService,
-    /// A conversion webhook.
+    /// The conversion webhook of a custom resource.
     Conversion,
+    /// A Service.
     Service,
 }
 
-/// Until when something is unserved. The order is from bearable to worst.
+/// The duration of an outage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Until {
-    /// It was so before the drain.
+    /// The outage began before the drain.
     Already,
-    /// A replacement serves again.
+    /// It ends when a replacement is Ready.
     ReplacementReady,
-    /// Only the uncordon brings it back.
+    /// It ends only after the uncordon.
     Uncordon,
-    /// Not even that.
+    /// It continues after the uncordon.
     Never,
 }
 
@@ -226,47 +249,55 @@ impl Until {
     }
 }
 
-/// Something that nobody answers for.
+/// A webhook, API or Service without a ready endpoint.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "unserved"))]
 #[serde(rename_all = "camelCase")]
 pub struct UnservedRow {
+    /// The kind of endpoint.
     pub what: ServedKind,
-    /// Name of the configuration, APIService, CRD or Service.
+    /// Name of the webhook configuration, APIService, CustomResourceDefinition or Service.
     pub name: String,
-    /// Service behind it, `namespace/name`; `null` for a webhook by URL.
+    /// The backing Service, as `namespace/name`; `null` for a webhook that is called by URL.
     pub service: Option<String>,
-    /// Until when.
+    /// How long it is unavailable.
     pub until: Until,
-    /// Whether it refuses what would bring it back.
+    /// Whether the outage blocks the requests that would end it.
     pub deadlock: bool,
-    /// On every path or on some.
+    /// Whether the outage is certain.
     pub certainty: Certainty,
-    /// What is refused meanwhile.
+    /// Requests that are rejected during the outage, such as `create pods in 12 namespaces`.
     pub blast: Vec<String>,
-    /// Where no pod can be created meanwhile, as the end of a sentence.
+    /// Where pods cannot be created during the outage, phrased as the end of a sentence.
     #[serde(skip)]
     pub no_new_pods: Option<String>,
 }
 
 /// A leader on a drained node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "leader"))]
 #[serde(rename_all = "camelCase")]
 pub struct LeaderRow {
+    /// Name of the Lease.
     pub lease: String,
+    /// Namespace of the Lease.
     pub namespace: String,
-    /// Pod that holds it.
+    /// Name of the pod that holds it.
     pub holder: String,
-    /// Pods that can take over.
+    /// Names of the pods that can take over.
     pub successors: Vec<String>,
-    /// Shortest and longest time without a leader, in seconds.
+    /// Minimum and maximum seconds without a leader.
     pub gap_seconds: [u32; 2],
 }
 
-/// A number that depends on what the scheduler picks and on timing.
+/// The range of a number that depends on the scheduler's choices and on timing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Span {
+    /// The minimum.
     pub least: i64,
+    /// The maximum.
     pub most: i64,
 }
 
@@ -294,74 +325,85 @@ impl std::fmt::Display for Span {
     }
 }
 
-/// A workload that loses Ready pods, for a while or for longer.
+/// A workload that loses Ready pods.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct WorkloadLoss {
+    /// Kind of the workload.
     pub kind: String,
+    /// Namespace of the workload.
     pub namespace: String,
+    /// Name of the workload.
     pub name: String,
-    /// Ready pods before the drain.
+    /// Number of Ready pods before the drain.
     pub before: i64,
-    /// Pods that it is to have.
+    /// Desired number of pods.
     #[serde(skip)]
     pub wanted: i64,
-    /// The fewest at any moment.
+    /// Lowest number of Ready pods at any moment.
     pub lowest: i64,
-    /// Whether every outcome has a moment without a Ready pod.
+    /// Whether every run has a moment without a Ready pod.
     #[serde(skip)]
     pub always_down: bool,
-    /// Those once the drain stands still, before the uncordon.
+    /// Number of Ready pods once the cluster has settled, before the uncordon.
     pub after: Span,
-    /// Those once the nodes are uncordoned.
+    /// Number of Ready pods after the uncordon.
     pub after_uncordon: Span,
-    /// Whether a replacement may wait for Kueue.
+    /// Whether a replacement may have to wait for Kueue.
     #[serde(skip)]
     pub gated: bool,
-    /// Of GPUStack's server and what stands beside it: what stops without it, and for how long.
+    /// For GPUStack's server and its supporting workloads: what stops working, and for how long.
+    /// Absent for other workloads.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stops: Option<&'static str>,
 }
 
-/// How full a node is, in percent of what it has.
+/// The resource requests on a node, as a percentage of its allocatable amount.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct NodeLoad {
+    /// Name of the node.
     pub node: String,
-    /// What is counted: requests of `cpu` or `memory`, whichever is shorter in the cluster.
+    /// The resource that is measured: whichever is scarcer in the cluster.
+    #[cfg_attr(test, schemars(extend("enum" = ["cpu", "memory"])))]
     pub resource: &'static str,
-    /// Before the drain.
+    /// Percentage before the drain.
     pub before: i64,
-    /// Once it stands still.
+    /// Percentage once the cluster has settled.
     pub after: i64,
 }
 
-/// What is left behind.
+/// The state of the cluster after the drain and before any uncordon.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct After {
-    /// Workloads with Pending replacements, `kind/namespace/name`.
+    /// Workloads with Pending replacements, as `kind/namespace/name`.
     pub pending: Vec<String>,
-    /// How many replacements find no node.
+    /// Number of replacements that fit on no node.
     pub pending_pods: Span,
-    /// Budgets that allow nothing any more, `namespace/name`.
+    /// PDBs that allow no further eviction, as `namespace/name`.
     pub exhausted_budgets: Vec<String>,
     /// Whether another node may be drained before the uncordon.
     pub next_node_may_follow: bool,
-    /// Why, or why not.
+    /// The reason why another node may or may not be drained.
     pub why: String,
 }
 
-/// What `drain-preflight` prints.
+/// The prediction for one `kubectl drain`.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct DrainPreflight {
     #[serde(flatten)]
     pub header: Header,
-    /// Nodes, in the order in which kubectl takes them.
+    /// Names of the nodes, in the order in which kubectl drains them.
     pub nodes: Vec<String>,
-    /// Flags that the verdict holds for.
+    /// The `kubectl drain` flags that the verdict assumes.
     pub flags: Vec<String>,
+    /// Verdict for the drain.
     pub verdict: Verdict,
     /// How the drain ends.
     pub drain: DrainResult,
@@ -369,46 +411,49 @@ pub struct DrainPreflight {
     pub findings: Vec<Finding>,
     /// Every pod on the drained nodes.
     pub evictions: Vec<EvictionRow>,
-    /// What nobody answers for, meanwhile or afterwards.
+    /// Webhooks, APIs and Services that are unavailable during or after the drain, one entry per
+    /// object.
     pub unserved: Vec<UnservedRow>,
     /// Leaders on the drained nodes.
     pub leaders: Vec<LeaderRow>,
-    /// Workloads that lose Ready pods: first those that have none left.
+    /// Workloads that lose Ready pods, starting with those that have none left.
     pub losses: Vec<WorkloadLoss>,
-    /// Pods on other nodes that are preempted, and that nothing recreates.
+    /// Pods on other nodes that are preempted and not recreated.
     #[serde(skip)]
     pub preempted: Vec<Downtime>,
-    /// Models that GPUStack serves from the drained nodes.
+    /// Models that GPUStack serves from the drained nodes; absent if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub models: Vec<ServedModel>,
-    /// How they move to other nodes first, so that none is interrupted; empty where each has
-    /// another replica.
+    /// Steps that move these models first, so that none is interrupted; absent if each has another
+    /// replica.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub moving: Vec<MovingStep>,
-    /// How full each node is before and after; empty where there are more than a hundred.
+    /// The load of each node before and after the drain; empty for more than 100 nodes.
     pub node_loads: Vec<NodeLoad>,
-    /// What is left behind.
+    /// The state of the cluster after the drain.
     pub after: After,
-    /// What the reboot that mostly follows takes from the control plane and from GPUStack's models;
-    /// the drain's verdict is not about it.
+    /// The effect of a following reboot on the control plane and on GPUStack's models. It does not
+    /// affect the drain's verdict.
     pub reboot: Reboot,
-    /// The command line that the verdict holds for.
+    /// The command that the verdict applies to.
     pub drain_command: String,
-    /// What ends the cordon of its nodes; `None` where the drain command uncordons each in turn.
+    /// Command that uncordons the nodes; `None` if the drain command uncordons each in turn.
     #[serde(skip)]
     pub uncordon: Option<String>,
-    /// What ends the cordons that the drain itself makes.
+    /// Command that undoes only the cordons that this drain adds.
     #[serde(skip)]
     pub undo_cordons: Option<String>,
-    /// Those of its nodes that are cordoned already.
+    /// The drained nodes that are already cordoned.
     #[serde(skip)]
     pub cordoned: Vec<String>,
+    /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
-    /// Ways out, the best first: changes with which the drain finishes, or takes less down.
+    /// Simulated plans that let the drain finish or reduce its downtime, best first. Empty if the
+    /// drain is safe.
     pub ways: Vec<Way>,
-    /// What makes one without downtime impossible.
+    /// Reasons why no plan avoids downtime, one sentence each.
     pub no_way_out: Vec<Hindrance>,
-    /// What those who mostly drain these nodes would do.
+    /// Predictions for the tools that usually drain these nodes; absent if none is known.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub other_drainers: Vec<OtherDrainer>,
 }

@@ -5,20 +5,24 @@ use serde::Serialize;
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
 use crate::document::outcome::DrainOutcome;
 
-/// The answer that holds where all of `what` does. The verdict itself stays `unknown`.
+/// The result under the assumption that the missing information changes nothing. The document's own
+/// verdict stays `unknown`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Provided {
-    /// What has to hold, each as words behind `provided that`.
+    /// The assumptions, each phrased to follow "provided that".
+    #[cfg_attr(test, schemars(length(min = 1)))]
     pub what: Vec<String>,
-    /// The verdict then.
+    /// The verdict under these assumptions.
     pub verdict: Verdict,
-    /// How the drain ends then; `null` where none is asked about.
+    /// The outcome of the drain under these assumptions; `null` if the document is not about a
+    /// drain.
     pub outcome: Option<DrainOutcome>,
-    /// Whether it ends like that in every simulation.
+    /// Whether that outcome is certain.
     #[serde(skip)]
     pub certainty: Certainty,
-    /// What decides the verdict then, in one sentence; `null` where no problem found.
+    /// The finding that decides this verdict, in one sentence; `null` if there is none.
     pub why: Option<String>,
 }
 

@@ -14,69 +14,76 @@ use crate::document::plan::Way;
 use crate::document::preflight::{DrainResult, EvictionRow, Span, WorkloadLoss};
 use crate::document::words::{NAMED, minutes, some_of};
 
-/// What `--by` prints.
+/// The prediction for a drainer other than kubectl.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct DrainerRun {
     #[serde(flatten)]
     pub header: Header,
-    /// Who drains.
+    /// The drainer.
     pub by: DrainerInfo,
+    /// Names of the nodes.
     pub nodes: Vec<String>,
+    /// Verdict for the run.
     pub verdict: Verdict,
-    /// How the run ends.
+    /// How the run ends. Each node's result assumes that the run reaches that node.
     pub drain: DrainResult,
-    /// How many nodes are done by then: that depends on which comes first.
+    /// Number of nodes that are finished when the run ends, which depends on their order.
     pub done: Span,
-    /// For how many minutes it waits for pods that may not go.
+    /// Minutes spent waiting for pods that cannot be evicted.
     pub waits_minutes: Span,
-    /// Pods that are deleted past their budgets.
+    /// Pods that are deleted in violation of their PDBs.
     pub forced: Vec<ForcedPod>,
-    /// Evictions of pods that moved before.
+    /// Number of evictions of pods that had already moved.
     pub moved_again: usize,
-    /// DaemonSets whose pods are evicted, too.
+    /// Names of the DaemonSets whose pods are evicted too.
     pub daemon_sets: Vec<String>,
-    /// Claims whose data ends with the old nodes, `NAMESPACE/CLAIM`.
+    /// PersistentVolumeClaims whose data is lost with the old nodes, as `namespace/name`.
     pub lost_data: Vec<String>,
-    /// How many nodes there are more for a while.
+    /// Number of temporary extra nodes.
     pub extra_nodes: usize,
-    /// Of which type the nodes are; `null` where no label says it.
+    /// Instance type of the nodes; `null` if no label gives it.
     pub node_type: Option<String>,
-    /// How many nodes a run replaces, and the selector for them, where it was asked about fewer.
+    /// Size and selector of the whole node pool, if the request named only a part of it.
     #[serde(skip)]
     pub whole_pool: Option<(usize, String)>,
-    /// Pods that find no node in the end, `NAMESPACE/POD`.
+    /// Pods that fit on no node at the end, as `namespace/name`.
     pub pending: Vec<String>,
-    /// How many nodes more would take them; `null` where that helps none.
+    /// Number of additional nodes that those pods need; `null` if more nodes would not help.
     pub more_nodes: Option<usize>,
-    /// The nodes in the order in which they were played.
+    /// The drains, in the order in which they were simulated.
     pub steps: Vec<RunStep>,
-    /// Workloads that lose Ready pods, for a while or for longer.
+    /// Workloads that lose Ready pods.
     #[serde(skip)]
     pub losses: Vec<WorkloadLoss>,
-    /// What to type before it begins, and afterwards.
+    /// Plans with commands to run `before` and `after` the run.
     pub ways: Vec<Way>,
-    /// What makes a way without downtime impossible.
+    /// Reasons why no plan avoids downtime, one sentence each.
     pub no_way_out: Vec<Hindrance>,
-    /// The drainer's own settings that help.
+    /// Drainer settings that would help.
     pub settings: Vec<SettingInfo>,
-    /// Findings, worst first, without those that are info.
+    /// Findings, worst first.
     pub findings: Vec<Finding>,
+    /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
 }
 
-/// What another drainer than the one that was asked about would do.
+/// A summary of the prediction for a drainer other than the requested one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct OtherDrainer {
-    /// Its name behind `--by`.
+    /// The name that `--by` takes.
     pub name: &'static str,
+    /// Verdict for its run.
     pub verdict: Verdict,
     /// How its run ends.
+    #[cfg_attr(test, schemars(extend("not" = {"const": "not-reached"})))]
     pub outcome: DrainOutcome,
-    /// Whether it ends so in any case.
+    /// Whether that outcome is certain.
     pub certainty: Certainty,
-    /// The answer in one sentence.
+    /// The prediction, in one sentence.
     pub text: String,
 }
 
@@ -93,21 +100,30 @@ impl OtherDrainer {
     }
 }
 
-/// A drainer, with its defaults.
+/// A tool that drains nodes, with its default settings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "drainer"))]
 #[serde(rename_all = "camelCase")]
 pub struct DrainerInfo {
-    /// Its name behind `--by`.
+    /// The name that `--by` takes.
     pub name: &'static str,
-    /// What it is in a sentence.
+    /// Its name as used in a sentence.
     pub title: &'static str,
-    /// For how many minutes it tries; `null`: until somebody acts.
+    /// Minutes for which it retries rejected evictions; `null` if it retries until someone
+    /// intervenes.
     pub patience_minutes: Option<u64>,
-    /// What comes then.
+    /// What it does after that time. `never`: it keeps retrying. `fails`: the run stops with nodes
+    /// partly drained. `breaks`: it deletes the pod despite its PDB. `skips`: it skips the node.
+    /// `refuses`: it does not start.
+    #[cfg_attr(test, schemars(extend("enum" = ["never", "fails", "breaks", "skips", "refuses"])))]
     pub end: &'static str,
-    /// When a new node comes.
+    /// When it adds a node. `none`: never. `first`: before draining the old one. `last`:
+    /// afterwards. `when-pending`: when pods stay Pending.
+    #[cfg_attr(test, schemars(extend("enum" = ["none", "first", "last", "when-pending"])))]
     pub new_node: &'static str,
-    /// What becomes of the old one.
+    /// What happens to the old node. `gone`: it is deleted. `wiped`: it returns with an empty disk.
+    /// `returns`: it returns unchanged.
+    #[cfg_attr(test, schemars(extend("enum" = ["gone", "wiped", "returns"])))]
     pub old_node: &'static str,
     #[serde(skip)]
     pub says: &'static str,
@@ -116,14 +132,18 @@ pub struct DrainerInfo {
     pub subject: String,
 }
 
-/// A pod that may not go, and goes.
+/// A pod that is deleted in violation of its PDBs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "forced"))]
 #[serde(rename_all = "camelCase")]
 pub struct ForcedPod {
+    /// Namespace of the pod.
     pub namespace: String,
+    /// Name of the pod.
     pub pod: String,
+    /// Node of the pod.
     pub node: String,
-    /// The budgets over it.
+    /// Names of the PDBs that select the pod.
     pub budgets: Vec<String>,
 }
 
@@ -139,35 +159,39 @@ impl ForcedPod {
     }
 }
 
-/// The drain of some nodes at a time.
+/// Nodes that a drainer drains at the same time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "step"))]
 #[serde(rename_all = "camelCase")]
 pub struct RunStep {
+    /// Names of the nodes.
     pub nodes: Vec<String>,
-    /// Verdict of their drain, from the cluster as the step before leaves it.
+    /// Verdict for this drain, starting from the state that the previous step leaves.
     pub verdict: Verdict,
-    /// How it ends.
+    /// How this drain ends.
+    #[cfg_attr(test, schemars(extend("not" = {"const": "not-reached"})))]
     pub outcome: DrainOutcome,
-    /// Whether it ends so in any case.
+    /// Whether that outcome is certain.
     pub certainty: Certainty,
-    /// Pods that are evicted.
+    /// Number of evicted pods.
     pub evictions: usize,
-    /// Pods that are deleted past their budgets.
+    /// Number of pods that are deleted in violation of their PDBs.
     pub forced: usize,
-    /// How many pods find no node.
+    /// Number of pods that fit on no node.
     pub pending_pods: Span,
-    /// What goes down, and until when.
+    /// Outages and their durations.
     #[serde(skip)]
     pub downtime: Vec<Downtime>,
 }
 
-/// A setting of the drainer.
+/// A setting of a drainer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "setting"))]
 #[serde(rename_all = "camelCase")]
 pub struct SettingInfo {
-    /// What it does.
+    /// The effect of the setting.
     pub text: String,
-    /// A command that sets it; what only you know stands in capitals.
+    /// Command that applies it, with placeholders in capitals; `null` if there is none.
     pub command: Option<String>,
 }
 

@@ -7,36 +7,39 @@ use crate::document::header::Header;
 use crate::document::hindrance::Hindrance;
 use crate::document::plan::Way;
 
-/// What `stuck` prints.
+/// The nodes that are being drained, and what blocks them.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct StuckNodes {
     #[serde(flatten)]
     pub header: Header,
+    /// The overall result.
     pub verdict: Verdict,
-    /// The nodes that are cordoned, tainted by who drains them, or being deleted; first those that are
-    /// stuck.
+    /// Nodes that are cordoned, tainted by a drainer or being deleted, stuck nodes first.
     pub nodes: Vec<HeldNode>,
-    /// Why nodes are stuck, and which were forgotten, worst first.
+    /// Findings, worst first.
     pub findings: Vec<Finding>,
+    /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
 }
 
-/// How far the drain of a node is.
+/// The progress of a node's drain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum HeldState {
-    /// A pod does not go, or may not.
+    /// A pod cannot be evicted or does not terminate.
     Stuck,
-    /// Whether one does cannot be told.
+    /// It cannot be determined whether a pod is stuck.
     Unknown,
-    /// Nothing is left, and the node still takes no pods.
+    /// The node is drained but has been left unschedulable.
     Forgotten,
-    /// Pods are left that could go, and none of them is ending.
+    /// Evictable pods remain, and none is terminating.
     BrokenOff,
-    /// Pods are ending, and nothing holds the others.
+    /// Pods are terminating, and nothing blocks the others.
     Draining,
-    /// Nothing is left, and the work on it may go on.
+    /// The node is drained, and maintenance can proceed.
     Drained,
 }
 
@@ -53,55 +56,65 @@ impl HeldState {
     }
 }
 
-/// A node that somebody holds.
+/// A node that is cordoned, tainted by a drainer or being deleted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "node"))]
 #[serde(rename_all = "camelCase")]
 pub struct HeldNode {
+    /// Name of the node.
     pub node: String,
-    /// How far its drain is.
+    /// Progress of its drain.
     pub state: HeldState,
-    /// How it is held: cordoned, tainted, being deleted.
+    /// How the node is marked: `cordoned`, `being deleted`, or `tainted` followed by the taint's
+    /// key.
     pub how: Vec<String>,
-    /// Who holds it, as `--by` has it; `null` where that is not known.
+    /// The drainer, by the name that `--by` takes; `null` if unknown.
     pub by: Option<&'static str>,
-    /// Who holds it, in words; `null` where that is not known.
+    /// A description of who drains the node; `null` if unknown.
     pub who: Option<String>,
-    /// Since when; `null` where that is not known.
+    /// When the node was marked (RFC 3339); `null` if unknown.
     pub since: Option<String>,
-    /// The same in seconds before the reading.
+    /// Seconds from `since` until the cluster was read.
     #[serde(skip)]
     pub seconds: Option<i64>,
-    /// When the drainer stops waiting by itself; `null` where it does not, or that is not known.
+    /// When the drainer stops waiting; `null` if it never does, or if that is unknown.
     pub gives_up: Option<GivesUp>,
-    /// The pods that are left, without those that stay.
+    /// Pods that still have to be evicted.
     pub left: Vec<LeftPod>,
-    /// Ways out, the best first.
+    /// Plans that unblock the drain, best first. Empty if the node is not stuck.
     pub ways: Vec<Way>,
-    /// What makes one without downtime impossible.
+    /// Reasons why no plan avoids downtime, one sentence each.
     pub no_way_out: Vec<Hindrance>,
 }
 
-/// The end of a drainer's patience.
+/// The timeout of a drainer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct GivesUp {
-    /// When.
+    /// When the timeout expires (RFC 3339).
+    #[cfg_attr(test, schemars(extend("format" = "date-time")))]
     pub at: String,
-    /// `deletes-pods`, `leaves-out` or `fails`.
+    /// `deletes-pods`: the pods are deleted despite their PDBs. `leaves-out`: the node is
+    /// uncordoned and skipped. `fails`: the run ends.
+    #[cfg_attr(test, schemars(extend("enum" = ["deletes-pods", "leaves-out", "fails"])))]
     pub then: &'static str,
-    /// The same in seconds after the reading.
+    /// Seconds from when the cluster was read until `at`.
     #[serde(skip)]
     pub seconds: Option<i64>,
 }
 
-/// A pod that a drain has still to move.
+/// A pod that still has to be evicted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "pod"))]
 #[serde(rename_all = "camelCase")]
 pub struct LeftPod {
+    /// Namespace of the pod.
     pub namespace: String,
+    /// Name of the pod.
     pub pod: String,
-    /// Whether it is ending.
+    /// Whether the pod is terminating.
     pub terminating: bool,
-    /// Why it does not go; `null` where it can.
+    /// What blocks its removal; `null` if nothing does.
     pub why: Option<String>,
 }

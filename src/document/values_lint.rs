@@ -7,22 +7,28 @@ use crate::document::finding::{Finding, NotAssessed, Verdict};
 use crate::document::header::Header;
 use crate::document::words::sentence;
 
-/// What is wrong with values.
+/// The problems in Helm values for GPUStack's operator.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct ValuesLint {
     #[serde(flatten)]
     pub header: Header,
-    /// The files, in the order in which helm takes them.
+    /// The inputs, in the order in which Helm merges them: a file name, `standard input`, or
+    /// `release NAME (NAMESPACE)` for the running release.
     pub files: Vec<String>,
-    /// The answer in short, which every document gets from its page.
+    /// The summary. It is serialized from the rendered page, as for every document.
     #[serde(skip)]
     pub headline: Summary,
+    /// `safe`: every setting takes effect. `at-risk`: a setting has no effect or reduces
+    /// availability. `unsafe`: Helm or the API server rejects the values, or they make a drain
+    /// hang.
     pub verdict: Verdict,
-    /// Findings, worst first.
+    /// Findings, worst first. Each has a `location` and a `valuesKey`.
     pub findings: Vec<Finding>,
+    /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
-    /// How many findings `--fix` mends.
+    /// Number of findings that `--fix` can repair.
     pub fixable: usize,
 }
 

@@ -6,36 +6,42 @@ use crate::document::codes::Code;
 use crate::document::finding::{Finding, NotAssessed, Verdict};
 use crate::document::header::Header;
 
-/// What `verify` prints.
+/// The high-availability checks of an installation.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Verification {
     #[serde(flatten)]
     pub header: Header,
+    /// The overall result.
     pub verdict: Verdict,
-    /// Whether the install goes on without any one of its nodes; `null` where that is not known.
+    /// Whether the installation survives the loss of any one node; `null` if unknown.
     pub survives_any_node: Option<bool>,
-    /// The same in one sentence.
+    /// The same result, in one sentence.
     pub survives: String,
-    /// What was checked, by component.
+    /// The checks, grouped by component.
     pub checks: Vec<Check>,
     /// Findings, worst first.
     pub findings: Vec<Finding>,
+    /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
 }
 
-/// Something that was checked.
+/// One high-availability check.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Check {
+    /// The component that was checked.
     pub component: String,
-    /// What should hold.
+    /// The condition that should hold.
     pub what: &'static str,
-    /// `ok`, `fail` or `unknown`.
+    /// Whether the condition holds.
+    #[cfg_attr(test, schemars(extend("enum" = ["ok", "fail", "unknown"])))]
     pub state: &'static str,
-    /// What shows it, or speaks against it.
+    /// The facts that support or contradict the condition.
     pub evidence: String,
-    /// Code of the finding that speaks against it.
+    /// Code of the finding that contradicts it; `null` if there is none.
     pub code: Option<Code>,
 }
 

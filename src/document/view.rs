@@ -7,17 +7,20 @@ use serde::Serialize;
 use crate::document::finding::{Finding, NotAssessed, Verdict};
 use crate::document::header::Header;
 
-/// What a view prints.
+/// The result of a command that shows the current state of a cluster.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct View<T> {
     #[serde(flatten)]
     pub header: Header,
+    /// The overall result.
     pub verdict: Verdict,
-    /// Worst first.
+    /// Findings, worst first.
     pub findings: Vec<Finding>,
     #[serde(flatten)]
     pub rows: T,
+    /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
 }
 

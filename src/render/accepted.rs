@@ -28,20 +28,26 @@ pub fn reminder(findings: &[Finding]) -> Option<String> {
     })
 }
 
-/// What the first lines of a page say.
+/// The summary at the top of the text output.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "headline"))]
 struct Said {
+    /// The reason for the verdict, in one sentence.
     text: String,
+    /// The suggested next step; `null` if there is none.
     todo: Option<String>,
 }
 
-/// A document with its headline and what the caller accepted in it, as programs read it.
+/// A document as `-o json` and `-o yaml` print it, with its headline and its accepted findings.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Answer<'a, D> {
     #[serde(flatten)]
     document: &'a D,
+    /// The summary at the top of the text output.
     #[serde(skip_serializing_if = "Option::is_none")]
     headline: Option<Said>,
+    /// Findings that `--accept` excluded from the verdict. They are also listed in `findings`.
     #[serde(skip_serializing_if = "Option::is_none")]
     accepted: Option<Vec<&'a Finding>>,
 }

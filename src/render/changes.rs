@@ -8,11 +8,13 @@ use crate::document::words::{self, counted, sentence};
 use crate::render::page::{Headline, Page, Prose, Report};
 use crate::render::prometheus::Metric;
 
-/// A document with what differs from an earlier one.
+/// A document together with its differences from an earlier one.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Compared<'a, D> {
     #[serde(flatten)]
     document: &'a D,
+    /// The differences from an earlier result; only with `--since`.
     changes: &'a Changes,
 }
 

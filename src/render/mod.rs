@@ -42,3 +42,5 @@ pub mod yaml;
 #[cfg(test)]
 #[path = "../../tests/support/documents.rs"]
 pub(crate) mod documents;
+#[cfg(test)]
+mod schema;

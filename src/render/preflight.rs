@@ -346,7 +346,7 @@ mod tests {
     #[test]
     fn what_stays_is_counted() {
         let mut doc = documents::safe();
-        doc.evictions.retain(|row| row.action == Action::Keep);
+        doc.evictions.retain(|row| row.action == crate::document::preflight::Action::Keep);
         let text = shown(&doc, 100, false);
         assert!(text.contains("4 DaemonSet pods and 3 static pods stay."), "{text}");
     }

@@ -6,6 +6,7 @@
 
 use crate::document::codes::Code;
 use crate::document::finding::*;
+use crate::document::header::*;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::*;
 

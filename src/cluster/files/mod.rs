@@ -32,6 +32,8 @@ use encoding_rs_io::DecodeReaderBytesBuilder;
 
 use self::captures::{Held, Reach};
 use self::node::{Mismatch, Node};
+#[cfg(test)]
+pub(crate) use self::saved::Frame;
 pub use self::saved::write;
 use self::sink::{Sink, Tally};
 use self::text::TextReader;

@@ -31,61 +31,87 @@ pub(super) fn is_one(api_version: &str, kind: &str) -> bool {
     kind == KIND && api_version.split_once('/').is_some_and(|(group, _)| group == "gpustack-ha")
 }
 
-/// What stands around the objects.
+/// The fields of a snapshot file other than its objects.
 #[derive(Debug, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Frame {
+pub(crate) struct Frame {
+    /// Version of the document format.
     api_version: String,
+    /// Kind of the document.
     kind: String,
+    /// The cluster that the objects came from.
     cluster: Cluster,
+    /// When the objects were read (RFC 3339), by the API server's clock; `null` if unknown.
+    #[cfg_attr(test, schemars(with = "Option<String>", extend("format" = "date-time")))]
     observed_at: Option<Timestamp>,
+    /// The lists that were read completely. An object that belongs to one of them and is not in
+    /// `items` does not exist.
     read: Vec<Part>,
+    /// The lists that were not read.
     not_read: Vec<Gap>,
 }
 
+/// The cluster that a snapshot was taken from.
 #[derive(Debug, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 struct Cluster {
+    /// The kubeconfig context; `null` if there was none.
     context: Option<String>,
+    /// URL of the API server; `null` for files.
     server: Option<String>,
+    /// Version of the API server; `null` if unknown.
     server_version: Option<String>,
-    /// `controlPlaneEndpoint` of kubeadm's configuration; empty where none is set, absent where
-    /// that was not read.
+    /// kubeadm's `controlPlaneEndpoint`, the address at which kubelets reach the API servers. Empty
+    /// if it is not set, absent if it was not read.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     control_plane_endpoint: Option<String>,
 }
 
-/// A part of a kind that is read in one list.
+/// The objects of one resource, in one namespace or cluster-wide.
 #[derive(Debug, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 struct Part {
+    /// API group; empty for the core group.
     group: String,
+    /// Plural name of the resource.
     resource: String,
-    /// `null` for the whole cluster.
+    /// The namespace; `null` for the whole cluster.
     namespace: Option<String>,
 }
 
-/// A part that was not read.
+/// A list that was not read.
 #[derive(Debug, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 struct Gap {
     #[serde(flatten)]
     part: Part,
+    /// Why it was not read.
     reason: Why,
-    /// The server's words, where it failed.
+    /// The server's error message; only if the reason is `failed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     message: Option<String>,
-    /// The verb that was not allowed, on this part.
+    /// The verb that was denied; only if the reason is `forbidden`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, schemars(extend("const" = "list")))]
     missing_verb: Option<String>,
 }
 
+/// The reason why a list was not read.
 #[derive(Debug, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 enum Why {
+    /// A permission is missing.
     Forbidden,
+    /// The server returned an error or did not respond.
     Failed,
+    /// The input files did not contain it.
     NotInFiles,
+    /// It was not requested.
     NotAsked,
 }
 
