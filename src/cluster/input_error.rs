@@ -4,10 +4,10 @@ use std::fmt;
 
 use crate::text::width;
 
-use super::position::Place;
+use super::position::Position;
 
 /// Maximum number of characters shown from untrusted text.
-const SHOWN: usize = 120;
+const MAX_SHOWN_CHARS: usize = 120;
 
 /// An error in an input file.
 ///
@@ -17,7 +17,7 @@ const SHOWN: usize = 120;
 pub struct InputError {
     /// The file name, or "standard input".
     pub input: String,
-    pub place: Option<Place>,
+    pub place: Option<Position>,
     /// The 1-based document number. `None` if the input has a single document.
     pub document: Option<u32>,
     /// The error message.
@@ -49,19 +49,19 @@ impl InputError {
         self
     }
 
-    pub(super) fn of_input(mut self, input: &str) -> Self {
+    pub(super) fn with_input(mut self, input: &str) -> Self {
         self.input = plain(input);
         self
     }
 
-    pub(super) fn at(mut self, place: Place) -> Self {
+    pub(super) fn at(mut self, place: Position) -> Self {
         self.place.get_or_insert(place);
         self
     }
 
     /// Attaches the source line of the error from `text`, which begins at `start` in the input.
     /// Does nothing if the line is not in `text`, or if there already is an excerpt.
-    pub(super) fn showing(mut self, text: &str, start: Place) -> Self {
+    pub(super) fn with_excerpt(mut self, text: &str, start: Position) -> Self {
         let Some(place) = self.place.filter(|_| self.excerpt.is_none()) else {
             return self;
         };
@@ -75,11 +75,11 @@ impl InputError {
         if line.chars().nth(column.saturating_sub(1)).is_none() {
             return self;
         }
-        let skipped = column.saturating_sub(SHOWN / 2);
+        let skipped = column.saturating_sub(MAX_SHOWN_CHARS / 2);
         let shown: String = line
             .chars()
             .skip(skipped)
-            .take(SHOWN)
+            .take(MAX_SHOWN_CHARS)
             .map(|character| if is_plain(character) { character } else { ' ' })
             .collect();
         if !shown.trim().is_empty() {
@@ -128,10 +128,10 @@ fn is_plain(character: char) -> bool {
 pub(super) fn plain(text: &str) -> String {
     let mut shown: String = text
         .chars()
-        .take(SHOWN)
+        .take(MAX_SHOWN_CHARS)
         .map(|character| if is_plain(character) { character } else { '\u{fffd}' })
         .collect();
-    if text.chars().nth(SHOWN).is_some() {
+    if text.chars().nth(MAX_SHOWN_CHARS).is_some() {
         shown.push('…');
     }
     shown

@@ -10,13 +10,13 @@ pub const NAME: &str = "kubeadm-config";
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct ConfigMap {
-    metadata: Named,
+    metadata: Metadata,
     data: Data,
 }
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-struct Named {
+struct Metadata {
     name: String,
     namespace: String,
 }
@@ -30,7 +30,7 @@ struct Data {
 
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-struct Cluster {
+struct ClusterConfiguration {
     control_plane_endpoint: String,
 }
 
@@ -42,7 +42,7 @@ impl ConfigMap {
         {
             return None;
         }
-        let cluster: Cluster = serde_saphyr::from_str(&self.data.cluster).ok()?;
+        let cluster: ClusterConfiguration = serde_saphyr::from_str(&self.data.cluster).ok()?;
         Some(cluster.control_plane_endpoint)
     }
 }

@@ -17,7 +17,7 @@ use super::objects::{
     Service, ServiceAccount, StatefulSet, StorageClass, ValidatingAdmissionPolicy,
     ValidatingAdmissionPolicyBinding, VolumeAttachment, WebhookConfiguration,
 };
-use super::pod_overlay::Later;
+use super::pod_overlay::PodOverlay;
 use super::shared::Shared;
 
 /// A Kubernetes object that can be stored in a [`Listing`].
@@ -28,7 +28,7 @@ pub trait Object: Clone {
 
 /// An object that simulations rarely change, so a change may copy the whole listing. This is every
 /// kind except pods, which use an overlay: see [`Pods`](super::pods::Pods).
-pub trait Steady: Object {}
+pub trait CopyOnWrite: Object {}
 
 macro_rules! objects {
     ($($object:ty),* $(,)?) => {$(
@@ -37,7 +37,7 @@ macro_rules! objects {
             fn meta_mut(&mut self) -> &mut Meta { &mut self.metadata }
         }
 
-        impl Steady for $object {}
+        impl CopyOnWrite for $object {}
     )*};
 }
 
@@ -95,14 +95,14 @@ impl Object for Pod {
 pub struct Listing<T> {
     kind: Kind,
     /// Copy-on-write, so cloning a snapshot is cheap.
-    pub(super) read: Arc<Read<T>>,
+    pub(super) read: Arc<Storage<T>>,
     /// Pods that a simulation has replaced. Empty for other kinds.
-    pub(super) later: Later,
+    pub(super) overlay: PodOverlay,
 }
 
 /// The part of a listing that its clones share: objects, coverage and lookup indexes.
 #[derive(Clone, Debug)]
-pub(super) struct Read<T> {
+pub(super) struct Storage<T> {
     pub(super) items: Vec<T>,
     coverage: BTreeMap<Scope, Result<(), NotRead>>,
     /// Indexes of bound pods by node name. Built on first use, and only for pods.
@@ -111,7 +111,7 @@ pub(super) struct Read<T> {
     by_key: OnceLock<HashMap<u64, u32>>,
 }
 
-impl<T> Read<T> {
+impl<T> Storage<T> {
     fn new(items: Vec<T>, coverage: BTreeMap<Scope, Result<(), NotRead>>) -> Self {
         Self { items, coverage, by_node: OnceLock::new(), by_key: OnceLock::new() }
     }
@@ -122,13 +122,13 @@ impl<T: Object> Listing<T> {
     pub fn new(kind: Kind) -> Self {
         Self {
             kind,
-            read: Arc::new(Read::new(Vec::new(), BTreeMap::new())),
-            later: Later::default(),
+            read: Arc::new(Storage::new(Vec::new(), BTreeMap::new())),
+            overlay: PodOverlay::default(),
         }
     }
 
     /// Returns the objects for modification, and invalidates the lookup indexes.
-    fn items(&mut self) -> &mut Vec<T> {
+    fn items_mut(&mut self) -> &mut Vec<T> {
         let read = Arc::make_mut(&mut self.read);
         read.by_node.take();
         read.by_key.take();
@@ -136,21 +136,21 @@ impl<T: Object> Listing<T> {
     }
 
     /// Replaces all objects and keeps the coverage.
-    pub(super) fn put(&mut self, items: Vec<T>) {
-        self.read = Arc::new(Read::new(items, self.read.coverage.clone()));
-        self.later = Later::default();
+    pub(super) fn replace_all(&mut self, items: Vec<T>) {
+        self.read = Arc::new(Storage::new(items, self.read.coverage.clone()));
+        self.overlay = PodOverlay::default();
         self.settle();
     }
 
     /// Appends an object. Call [`Self::settle`] before the next lookup.
     pub fn insert(&mut self, object: T) {
-        self.items().push(object);
+        self.items_mut().push(object);
     }
 
     /// Merges the result of another read. A cluster-wide list replaces all earlier objects.
     pub fn absorb(&mut self, other: Self) {
         let mut other = Arc::unwrap_or_clone(other.read);
-        let items = self.items();
+        let items = self.items_mut();
         if matches!(other.coverage.get(&Scope::Cluster), Some(Ok(()))) {
             items.clear();
         }
@@ -182,7 +182,7 @@ impl<T: Object> Listing<T> {
     pub fn default_namespace(&mut self) {
         if self.kind.info().namespaced {
             for meta in self
-                .items()
+                .items_mut()
                 .iter_mut()
                 .map(Object::meta_mut)
                 .filter(|meta| meta.namespace.is_empty())
@@ -196,7 +196,7 @@ impl<T: Object> Listing<T> {
     /// of cluster-scoped objects, which would otherwise break lookups by name.
     pub fn settle(&mut self) {
         let namespaced = self.kind.info().namespaced;
-        let items = self.items();
+        let items = self.items_mut();
         if !namespaced {
             items.iter_mut().for_each(|item| item.meta_mut().namespace.clear());
         }
@@ -252,7 +252,7 @@ impl<T: Object> Listing<T> {
     }
 }
 
-impl<T: Steady> Listing<T> {
+impl<T: CopyOnWrite> Listing<T> {
     /// Inserts objects, replacing any with the same namespace and name.
     pub fn exchange(&mut self, new: Vec<T>) {
         let mut added = Vec::new();
@@ -264,7 +264,7 @@ impl<T: Steady> Listing<T> {
             }
         }
         if !added.is_empty() {
-            self.items().extend(added);
+            self.items_mut().extend(added);
             self.settle();
         }
     }
@@ -275,7 +275,7 @@ impl<T: Steady> Listing<T> {
     }
 
     pub fn remove(&mut self, namespace: &str, name: &str) {
-        self.items().retain(|item| key(item) != (namespace, name));
+        self.items_mut().retain(|item| key(item) != (namespace, name));
     }
 
     /// Returns all objects that were read, without checking coverage. Never use the result to
@@ -293,18 +293,20 @@ impl<T: Steady> Listing<T> {
     pub fn position(&self, namespace: &str, name: &str) -> Option<usize> {
         let items = &self.read.items;
         let by_key = self.read.by_key.get_or_init(|| {
-            let hashes = items.iter().map(|item| hashed(self.address(item)));
+            let hashes = items.iter().map(|item| hash_key(self.lookup_key(item)));
             hashes.zip(0..).collect()
         });
-        let index = *by_key.get(&hashed((namespace, name)))? as usize;
-        let is_it = |item: &T| self.address(item) == (namespace, name);
+        let index = *by_key.get(&hash_key((namespace, name)))? as usize;
+        let matches_key = |item: &T| self.lookup_key(item) == (namespace, name);
         // Fall back to a linear search on a hash collision.
-        Some(index).filter(|index| is_it(&items[*index])).or_else(|| items.iter().position(is_it))
+        Some(index)
+            .filter(|index| matches_key(&items[*index]))
+            .or_else(|| items.iter().position(matches_key))
     }
 
     /// Returns an object's lookup key. Ignores a namespace that a file set on a cluster-scoped
     /// object.
-    fn address<'i>(&self, item: &'i T) -> (&'i str, &'i str) {
+    fn lookup_key<'i>(&self, item: &'i T) -> (&'i str, &'i str) {
         let (namespace, name) = key(item);
         (if self.kind.info().namespaced { namespace } else { "" }, name)
     }
@@ -352,7 +354,7 @@ impl Listing<Pod> {
     pub fn presume_ready(&mut self) -> bool {
         let without = |pod: &&mut Pod| pod.node().is_some() && pod.status.phase.is_empty();
         let mut any = false;
-        for pod in self.items().iter_mut().filter(without) {
+        for pod in self.items_mut().iter_mut().filter(without) {
             pod.status.phase = "Running".into();
             let ready =
                 Condition { kind: "Ready".into(), status: "True".into(), ..Condition::default() };
@@ -366,7 +368,7 @@ impl Listing<Pod> {
 impl Listing<PodDisruptionBudget> {
     /// Converts all PDBs to `policy/v1` semantics.
     pub fn upgrade(&mut self) {
-        self.items().iter_mut().for_each(PodDisruptionBudget::upgrade);
+        self.items_mut().iter_mut().for_each(PodDisruptionBudget::upgrade);
     }
 }
 
@@ -386,7 +388,7 @@ fn sorting_swaps<'k>(key: &dyn Fn(usize) -> (&'k str, &'k str), count: usize) ->
     order
 }
 
-fn hashed(key: (&str, &str)) -> u64 {
+fn hash_key(key: (&str, &str)) -> u64 {
     foldhash::quality::FixedState::default().hash_one(key)
 }
 

@@ -35,7 +35,7 @@ macro_rules! declare_listings {
             /// # Errors
             /// Fails on invalid JSON, or if a field has the wrong type.
             pub fn insert_first(&mut self, kind: Kind, text: &str) -> serde_json::Result<Option<usize>> {
-                match kind { $(Kind::$variant => Ok(shared::from_text(|| first(text))?.map(|(object, length)| {
+                match kind { $(Kind::$variant => Ok(shared::from_text(|| parse_first(text))?.map(|(object, length)| {
                     self.$field.insert(object);
                     length
                 })),)* }
@@ -75,7 +75,7 @@ macro_rules! declare_listings {
             pub fn lines(&self, kind: Kind, mut take: impl FnMut(String) -> std::io::Result<()>) -> std::io::Result<()> {
                 let api_version = kind.api_version();
                 match kind { $(Kind::$variant => for object in self.$field.seen() {
-                    take(serde_json::to_string(&Typed { api_version: &api_version, kind: kind.info().kind, object })?)?;
+                    take(serde_json::to_string(&WithTypeMeta { api_version: &api_version, kind: kind.info().kind, object })?)?;
                 },)* }
                 Ok(())
             }
@@ -142,7 +142,7 @@ kind_table!(declare_listings);
 /// An object serialized with its `apiVersion` and `kind`.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Typed<'a, T: Serialize> {
+struct WithTypeMeta<'a, T: Serialize> {
     api_version: &'a str,
     kind: &'a str,
     #[serde(flatten)]
@@ -153,7 +153,7 @@ struct Typed<'a, T: Serialize> {
 /// if the value is incomplete.
 ///
 /// `text` must not end inside a number, because a truncated number looks complete.
-pub(super) fn first<T: serde::de::DeserializeOwned>(
+pub(super) fn parse_first<T: serde::de::DeserializeOwned>(
     text: &str,
 ) -> serde_json::Result<Option<(T, usize)>> {
     let mut values = serde_json::Deserializer::from_str(text).into_iter();

@@ -13,10 +13,10 @@ use super::shared::Shared;
 /// Clones share append-only arenas of pods and blocks, and own only a short table of block numbers.
 /// Cloning or updating an overlay therefore does not touch thousands of reference counts.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Later {
+pub(super) struct PodOverlay {
     /// Arena of the replacement pods of all clones.
     pods: Arc<boxcar::Vec<Pod>>,
-    /// Arena of blocks. A block maps `BLOCK` consecutive pod indexes to 1-based positions in
+    /// Arena of blocks. A block maps `BLOCK_SIZE` consecutive pod indexes to 1-based positions in
     /// `pods`. Zero means that the pod was not replaced.
     places: Arc<boxcar::Vec<Block>>,
     /// This clone's blocks, as 1-based positions in `places`. Zero means no block.
@@ -25,38 +25,38 @@ pub(super) struct Later {
     pub(super) by_node: HashTrieMapSync<Shared<String>, Arc<Vec<u32>>, foldhash::fast::RandomState>,
 }
 
-const BLOCK: usize = 64;
+const BLOCK_SIZE: usize = 64;
 
-type Block = [u32; BLOCK];
+type Block = [u32; BLOCK_SIZE];
 
-fn numbered<T>(all: &boxcar::Vec<T>, number: u32) -> Option<&T> {
+fn arena_get<T>(all: &boxcar::Vec<T>, number: u32) -> Option<&T> {
     all.get(number.checked_sub(1)? as usize)
 }
 
-fn add<T>(all: &boxcar::Vec<T>, new: T) -> u32 {
+fn arena_push<T>(all: &boxcar::Vec<T>, new: T) -> u32 {
     u32::try_from(all.push(new) + 1).unwrap_or(0)
 }
 
-impl Later {
+impl PodOverlay {
     pub(super) fn at(&self, index: usize) -> Option<&Pod> {
-        let block = numbered(&self.places, *self.blocks.get(index / BLOCK)?)?;
-        numbered(&self.pods, block[index % BLOCK])
+        let block = arena_get(&self.places, *self.blocks.get(index / BLOCK_SIZE)?)?;
+        arena_get(&self.pods, block[index % BLOCK_SIZE])
     }
 
     pub(super) fn insert(&mut self, pods: BTreeMap<usize, Pod>) {
         let new: Vec<(usize, u32)> =
-            pods.into_iter().map(|(index, pod)| (index, add(&self.pods, pod))).collect();
-        for near in new.chunk_by(|(one, _), (other, _)| one / BLOCK == other / BLOCK) {
-            let place = near[0].0 / BLOCK;
+            pods.into_iter().map(|(index, pod)| (index, arena_push(&self.pods, pod))).collect();
+        for near in new.chunk_by(|(one, _), (other, _)| one / BLOCK_SIZE == other / BLOCK_SIZE) {
+            let place = near[0].0 / BLOCK_SIZE;
             if self.blocks.len() <= place {
                 self.blocks.resize(place + 1, 0);
             }
             let mut block =
-                numbered(&self.places, self.blocks[place]).copied().unwrap_or([0; BLOCK]);
+                arena_get(&self.places, self.blocks[place]).copied().unwrap_or([0; BLOCK_SIZE]);
             for (index, pod) in near {
-                block[index % BLOCK] = *pod;
+                block[index % BLOCK_SIZE] = *pod;
             }
-            self.blocks[place] = add(&self.places, block);
+            self.blocks[place] = arena_push(&self.places, block);
         }
     }
 }

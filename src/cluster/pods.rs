@@ -72,15 +72,15 @@ impl Listing<Pod> {
     /// Returns all pods that were read, without checking coverage. Never use the result to conclude
     /// that a pod does not exist.
     pub fn seen(&self) -> Pods<'_> {
-        self.those(0..self.read.items.len())
+        self.slice(0..self.read.items.len())
     }
 
     /// Returns the pods in a namespace, without checking coverage.
     pub fn seen_in(&self, namespace: &str) -> Pods<'_> {
-        self.those(self.range(namespace))
+        self.slice(self.range(namespace))
     }
 
-    fn those(&self, indexes: Range<usize>) -> Pods<'_> {
+    fn slice(&self, indexes: Range<usize>) -> Pods<'_> {
         Pods { all: self, indexes }
     }
 
@@ -89,7 +89,7 @@ impl Listing<Pod> {
     }
 
     fn nth(&self, index: usize) -> &Pod {
-        self.later.at(index).unwrap_or_else(|| &self.read.items[index])
+        self.overlay.at(index).unwrap_or_else(|| &self.read.items[index])
     }
 
     /// Returns all pods.
@@ -146,7 +146,7 @@ impl Listing<Pod> {
     }
 
     fn indexes_on(&self, node: &str) -> &[u32] {
-        if let Some(pods) = self.later.by_node.get(node) {
+        if let Some(pods) = self.overlay.by_node.get(node) {
             return pods;
         }
         let by_node = self.read.by_node.get_or_init(|| {
@@ -173,14 +173,14 @@ impl Listing<Pod> {
     pub fn store(&mut self, pod: Pod) {
         let others = self.seen().filter(|other| key(*other) != key(&pod)).cloned();
         let all = others.chain([pod.clone()]).collect();
-        self.put(all);
+        self.replace_all(all);
     }
 
     /// Removes a pod. Copies the whole list.
     pub fn remove(&mut self, namespace: &str, name: &str) {
         let others = self.seen().filter(|other| key(*other) != (namespace, name)).cloned();
         let others = others.collect();
-        self.put(others);
+        self.replace_all(others);
     }
 
     /// Removes the pods in `gone` and inserts those in `new`, each paired with the id of the pod
@@ -211,17 +211,17 @@ impl Listing<Pod> {
         }
         let places = others.keys().copied().map(PodId::from).collect();
         let in_place = empty.is_empty() && more.is_empty();
-        self.take_places(others);
+        self.apply_replacements(others);
         if !in_place {
             let left = self.seen().enumerate().filter(|(place, _)| !empty.contains(place));
             let mut all = Vec::with_capacity(self.read.items.len() + more.len());
             all.extend(left.map(|(_, pod)| pod.clone()).chain(more));
-            self.put(all);
+            self.replace_all(all);
         }
         in_place.then_some(places)
     }
 
-    fn take_places(&mut self, others: BTreeMap<usize, Pod>) {
+    fn apply_replacements(&mut self, others: BTreeMap<usize, Pod>) {
         // For each affected node: whether any pod leaves it, and the indexes of arriving pods.
         let mut nodes: HashMap<Shared<String>, (bool, Vec<u32>)> = HashMap::default();
         for (place, pod) in &others {
@@ -233,9 +233,9 @@ impl Listing<Pod> {
             let before = self.indexes_on(&node).iter().copied();
             pods.extend(before.filter(|pod| !some_leave || !others.contains_key(&(*pod as usize))));
             pods.sort_unstable();
-            self.later.by_node.insert_mut(node, Arc::new(pods));
+            self.overlay.by_node.insert_mut(node, Arc::new(pods));
         }
-        self.later.insert(others);
+        self.overlay.insert(others);
     }
 }
 

@@ -10,15 +10,15 @@ use std::time::{Duration, Instant};
 use super::signals::{self, Signal};
 
 /// Delay before the line first appears.
-const PATIENCE: Duration = Duration::from_secs(1);
+const INITIAL_DELAY: Duration = Duration::from_secs(1);
 
 /// Interval between redraws.
-const TICK: Duration = Duration::from_millis(500);
+const REDRAW_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Escape sequence that clears the current line.
 const CLEAR: &str = "\r\u{1b}[K";
 
-static ON: AtomicBool = AtomicBool::new(false);
+static ENABLED: AtomicBool = AtomicBool::new(false);
 static DRAWN: Mutex<bool> = Mutex::new(false);
 
 /// A guard that shows a status line until it is dropped. The line appears after one second, and
@@ -36,17 +36,17 @@ impl Progress {
     /// and watches, which do not leave the terminal free.
     pub fn allow() {
         let able = std::env::var_os("TERM").is_some_and(|term| term != "dumb");
-        ON.store(able && io::stderr().is_terminal(), Ordering::Relaxed);
+        ENABLED.store(able && io::stderr().is_terminal(), Ordering::Relaxed);
     }
 
     /// Disables status lines.
     pub fn forbid() {
-        ON.store(false, Ordering::Relaxed);
+        ENABLED.store(false, Ordering::Relaxed);
     }
 
     /// Shows `what` with the time elapsed since `since`. The text is not escaped.
     pub fn new(what: impl Into<String>, since: Instant) -> Self {
-        if !ON.load(Ordering::Relaxed) {
+        if !ENABLED.load(Ordering::Relaxed) {
             return Self { stop: None, thread: None };
         }
         let what = what.into();
@@ -69,14 +69,14 @@ impl Drop for Progress {
 }
 
 fn draw(what: &str, since: Instant, stopped: &mpsc::Receiver<()>) {
-    let mut pause = PATIENCE.saturating_sub(since.elapsed());
+    let mut pause = INITIAL_DELAY.saturating_sub(since.elapsed());
     while stopped.recv_timeout(pause) == Err(RecvTimeoutError::Timeout) {
         signals::listen(Signal::Interrupt);
         let mut drawn = drawn();
         let line = line(what, since.elapsed(), columns());
         let mut out = io::stderr().lock();
         *drawn = write!(out, "{CLEAR}{line}").and_then(|()| out.flush()).is_ok();
-        pause = TICK;
+        pause = REDRAW_INTERVAL;
     }
     clear(&mut drawn());
 }

@@ -23,25 +23,25 @@ pub const NAME: &str = "Shared";
 
 /// Size limit of the decode cache in bytes, per type and thread. A small cache is enough, because
 /// similar objects are adjacent in a list.
-const TEXTS: usize = 16 << 10;
+const MAX_CACHE_BYTES: usize = 16 << 10;
 
 /// Misses per hit at which the JSON decode cache is bypassed, because the type's values rarely
 /// repeat.
-const NEW: u32 = 4;
+const MAX_MISSES_PER_HIT: u32 = 4;
 
 /// The encoding tag of JSON in the decode cache.
 const JSON: u64 = 0;
 
 thread_local! {
     /// Whether the current deserializer reads in-memory JSON, and can lend a `RawValue`.
-    static TEXT: Cell<bool> = const { Cell::new(false) };
+    static READING_JSON: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Runs `read` with the JSON decode cache enabled. `read` must deserialize from in-memory JSON.
 pub fn from_text<R>(read: impl FnOnce() -> R) -> R {
-    let before = TEXT.replace(true);
+    let before = READING_JSON.replace(true);
     let result = read();
-    TEXT.set(before);
+    READING_JSON.set(before);
     result
 }
 
@@ -60,27 +60,27 @@ pub trait Pooled: Clone + Default + Eq + Hash + Send + Sync + 'static {
     fn values() -> &'static Mutex<HashSet<Arc<Self>>>;
 
     /// Returns the thread-local decode cache of this type.
-    fn texts() -> &'static LocalKey<RefCell<Texts<Self>>>;
+    fn decode_cache() -> &'static LocalKey<RefCell<DecodeCache<Self>>>;
 }
 
 /// A cache from encoded bytes to decoded values.
-pub struct Texts<T> {
+pub struct DecodeCache<T> {
     /// Keyed by encoding tag, then by the encoded bytes.
     values: HashMap<u64, HashMap<Box<[u8]>, Shared<T>>>,
-    held: usize,
-    known: u32,
-    new: u32,
+    bytes: usize,
+    hits: u32,
+    misses: u32,
 }
 
-impl<T> fmt::Debug for Texts<T> {
+impl<T> fmt::Debug for DecodeCache<T> {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "{} bytes of text", self.held)
+        write!(formatter, "{} bytes of text", self.bytes)
     }
 }
 
-impl<T> Default for Texts<T> {
+impl<T> Default for DecodeCache<T> {
     fn default() -> Self {
-        Self { values: HashMap::default(), held: 0, known: 0, new: 0 }
+        Self { values: HashMap::default(), bytes: 0, hits: 0, misses: 0 }
     }
 }
 
@@ -104,11 +104,11 @@ macro_rules! pooled {
                 &VALUES
             }
 
-            fn texts() -> &'static std::thread::LocalKey<std::cell::RefCell<$crate::cluster::shared::Texts<Self>>> {
+            fn decode_cache() -> &'static std::thread::LocalKey<std::cell::RefCell<$crate::cluster::shared::DecodeCache<Self>>> {
                 thread_local! {
-                    static TEXTS: std::cell::RefCell<$crate::cluster::shared::Texts<$name>> = Default::default();
+                    static CACHE: std::cell::RefCell<$crate::cluster::shared::DecodeCache<$name>> = Default::default();
                 }
-                &TEXTS
+                &CACHE
             }
         }
     )*};
@@ -142,30 +142,30 @@ impl<T: Pooled> Shared<T> {
     }
 
     /// Returns whether the decode cache hits often enough to be worth a lookup.
-    fn worth_a_look() -> bool {
-        T::texts().with_borrow(|texts| texts.new / NEW < texts.known + 256)
+    fn cache_is_effective() -> bool {
+        T::decode_cache().with_borrow(|cache| cache.misses / MAX_MISSES_PER_HIT < cache.hits + 256)
     }
 
     /// Looks up encoded bytes in the decode cache, and counts the hit or miss.
-    fn known(form: u64, text: &[u8]) -> Option<Self> {
-        T::texts().with_borrow_mut(|texts| {
-            let known = texts.values.get(&form).and_then(|values| values.get(text)).cloned();
+    fn cached(form: u64, text: &[u8]) -> Option<Self> {
+        T::decode_cache().with_borrow_mut(|cache| {
+            let known = cache.values.get(&form).and_then(|values| values.get(text)).cloned();
             match known {
-                Some(_) => texts.known = texts.known.saturating_add(1),
-                None => texts.new = texts.new.saturating_add(1),
+                Some(_) => cache.hits = cache.hits.saturating_add(1),
+                None => cache.misses = cache.misses.saturating_add(1),
             }
             known
         })
     }
 
     fn remember(&self, form: u64, text: &[u8]) {
-        T::texts().with_borrow_mut(|texts| {
-            if texts.held > TEXTS {
-                texts.values.clear();
-                texts.held = 0;
+        T::decode_cache().with_borrow_mut(|cache| {
+            if cache.bytes > MAX_CACHE_BYTES {
+                cache.values.clear();
+                cache.bytes = 0;
             }
-            texts.held += text.len();
-            texts.values.entry(form).or_default().insert(text.into(), self.clone());
+            cache.bytes += text.len();
+            cache.values.entry(form).or_default().insert(text.into(), self.clone());
         });
     }
 }
@@ -312,13 +312,13 @@ impl<T: Pooled + Serialize> Serialize for Shared<T> {
 
 impl<'de, T: Pooled + DeserializeOwned> Deserialize<'de> for Shared<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_newtype_struct(NAME, Recognised(PhantomData))
+        deserializer.deserialize_newtype_struct(NAME, SharedVisitor(PhantomData))
     }
 }
 
-struct Recognised<T>(PhantomData<T>);
+struct SharedVisitor<T>(PhantomData<T>);
 
-impl<'de, T: Pooled + DeserializeOwned> Visitor<'de> for Recognised<T> {
+impl<'de, T: Pooled + DeserializeOwned> Visitor<'de> for SharedVisitor<T> {
     type Value = Shared<T>;
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -329,11 +329,11 @@ impl<'de, T: Pooled + DeserializeOwned> Visitor<'de> for Recognised<T> {
         self,
         deserializer: D,
     ) -> Result<Shared<T>, D::Error> {
-        if !TEXT.get() || !Shared::<T>::worth_a_look() {
+        if !READING_JSON.get() || !Shared::<T>::cache_is_effective() {
             return T::deserialize(deserializer).map(Shared::new);
         }
         let text = <&RawValue>::deserialize(deserializer)?.get();
-        if let Some(known) = Shared::known(JSON, text.as_bytes()) {
+        if let Some(known) = Shared::cached(JSON, text.as_bytes()) {
             return Ok(known);
         }
         let value = serde_json::from_str::<T>(text).map(Shared::new).map_err(D::Error::custom)?;
@@ -346,10 +346,11 @@ impl<'de, T: Pooled + DeserializeOwned> Visitor<'de> for Recognised<T> {
     fn visit_seq<A: SeqAccess<'de>>(self, mut parts: A) -> Result<Shared<T>, A::Error> {
         let missing = || A::Error::custom("a value without its parts");
         let form = parts.next_element::<u64>()?.ok_or_else(missing)?;
-        let text = match parts.next_element_seed(Lookup(form, PhantomData))?.ok_or_else(missing)? {
-            Ok(known) => return Ok(known),
-            Err(text) => text,
-        };
+        let text =
+            match parts.next_element_seed(CacheLookup(form, PhantomData))?.ok_or_else(missing)? {
+                Ok(known) => return Ok(known),
+                Err(text) => text,
+            };
         let value = parts.next_element::<T>()?.map(Shared::new).ok_or_else(missing)?;
         value.remember(form, &text);
         Ok(value)
@@ -357,9 +358,9 @@ impl<'de, T: Pooled + DeserializeOwned> Visitor<'de> for Recognised<T> {
 }
 
 /// A seed that looks up bytes in the decode cache. On a miss it returns a copy of the bytes.
-struct Lookup<T>(u64, PhantomData<T>);
+struct CacheLookup<T>(u64, PhantomData<T>);
 
-impl<'de, T: Pooled> DeserializeSeed<'de> for Lookup<T> {
+impl<'de, T: Pooled> DeserializeSeed<'de> for CacheLookup<T> {
     type Value = Result<Shared<T>, Box<[u8]>>;
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
@@ -367,7 +368,7 @@ impl<'de, T: Pooled> DeserializeSeed<'de> for Lookup<T> {
     }
 }
 
-impl<T: Pooled> Visitor<'_> for Lookup<T> {
+impl<T: Pooled> Visitor<'_> for CacheLookup<T> {
     type Value = Result<Shared<T>, Box<[u8]>>;
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -375,7 +376,7 @@ impl<T: Pooled> Visitor<'_> for Lookup<T> {
     }
 
     fn visit_bytes<E>(self, text: &[u8]) -> Result<Self::Value, E> {
-        Ok(Shared::known(self.0, text).ok_or_else(|| text.into()))
+        Ok(Shared::cached(self.0, text).ok_or_else(|| text.into()))
     }
 }
 
@@ -418,8 +419,12 @@ mod tests {
             let read: Words = from_text(|| serde_json::from_str(&text)).unwrap();
             assert_eq!(read[0], format!("word {index}"));
         }
-        Vec::<String>::texts().with_borrow(|texts| {
-            assert!(texts.held <= TEXTS + 1000 && texts.new < 10_000, "{}", texts.new)
+        Vec::<String>::decode_cache().with_borrow(|cache| {
+            assert!(
+                cache.bytes <= MAX_CACHE_BYTES + 1000 && cache.misses < 10_000,
+                "{}",
+                cache.misses
+            )
         });
     }
 }

@@ -54,7 +54,7 @@ impl Signal {
     ///
     /// Querying the disposition directly needs unsafe code. A child inherits it, so this starts a
     /// shell that signals itself, and checks whether it survives.
-    fn ignored(self) -> bool {
+    fn is_ignored(self) -> bool {
         let mut kill = Command::new("sh");
         kill.args(["-c", "kill -s \"$0\" $$", self.name()]).stdin(Stdio::null());
         kill.stdout(Stdio::null()).stderr(Stdio::null());
@@ -66,7 +66,7 @@ type Handler = Arc<dyn Fn(Signal) + Send + Sync>;
 
 /// The installed handler. Without one, a signal exits the process.
 static HANDLER: Mutex<Option<Handler>> = Mutex::new(None);
-static HEARD: Mutex<Vec<Signal>> = Mutex::new(Vec::new());
+static LISTENING: Mutex<Vec<Signal>> = Mutex::new(Vec::new());
 
 /// Installs a handler for all termination signals. It runs on a background thread, and the process
 /// no longer exits on a signal.
@@ -86,19 +86,19 @@ pub fn tell_nobody() {
 ///
 /// The listener calls the installed handler. Without one, it clears the progress line and exits.
 pub fn listen(signal: Signal) {
-    let mut heard = HEARD.lock().unwrap_or_else(PoisonError::into_inner);
-    if heard.contains(&signal) {
+    let mut listening = LISTENING.lock().unwrap_or_else(PoisonError::into_inner);
+    if listening.contains(&signal) {
         return;
     }
-    heard.push(signal);
-    if signal.ignored() {
+    listening.push(signal);
+    if signal.is_ignored() {
         return;
     }
     let (ready, listens) = mpsc::channel();
     // Use a dedicated thread, because the main thread may be in a long computation.
     let waits = move || -> io::Result<()> {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-        runtime.block_on(each(signal, ready))
+        runtime.block_on(receive_signals(signal, ready))
     };
     if thread::Builder::new().spawn(waits).is_ok() {
         // An error means that the listener failed to start, so the default action applies.
@@ -107,7 +107,7 @@ pub fn listen(signal: Signal) {
 }
 
 #[cfg(unix)]
-async fn each(signal: Signal, ready: mpsc::Sender<()>) -> io::Result<()> {
+async fn receive_signals(signal: Signal, ready: mpsc::Sender<()>) -> io::Result<()> {
     use tokio::signal::unix::{self, SignalKind};
     let mut signals = unix::signal(match signal {
         Signal::Interrupt => SignalKind::interrupt(),
@@ -116,24 +116,24 @@ async fn each(signal: Signal, ready: mpsc::Sender<()>) -> io::Result<()> {
     })?;
     let _ = ready.send(());
     while signals.recv().await.is_some() {
-        came(signal);
+        dispatch(signal);
     }
     Ok(())
 }
 
 #[cfg(not(unix))]
-async fn each(signal: Signal, ready: mpsc::Sender<()>) -> io::Result<()> {
+async fn receive_signals(signal: Signal, ready: mpsc::Sender<()>) -> io::Result<()> {
     if signal == Signal::Interrupt {
         let mut signals = tokio::signal::windows::ctrl_c()?;
         let _ = ready.send(());
         while signals.recv().await.is_some() {
-            came(signal);
+            dispatch(signal);
         }
     }
     Ok(())
 }
 
-fn came(signal: Signal) {
+fn dispatch(signal: Signal) {
     let handler = HANDLER.lock().unwrap_or_else(PoisonError::into_inner).clone();
     match handler {
         Some(handler) => handler(signal),

@@ -52,7 +52,7 @@ impl Source {
                 }
                 let response = client.send(request).await?;
                 if response.status() == StatusCode::UNAUTHORIZED {
-                    plugin.refused(&printed);
+                    plugin.invalidate(&printed);
                 }
                 Ok(response)
             }

@@ -9,7 +9,7 @@ use thiserror::Error;
 use super::Credential;
 
 /// Maximum number of characters shown from a server's or plugin's message.
-pub(super) const SHOWN: usize = 400;
+pub(super) const MAX_SHOWN_CHARS: usize = 400;
 
 /// Why a TLS handshake failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -335,7 +335,7 @@ pub(crate) fn shown(text: &str) -> String {
         line.push(' ');
         line.push_str(word);
     }
-    match line.char_indices().nth(SHOWN) {
+    match line.char_indices().nth(MAX_SHOWN_CHARS) {
         Some((end, _)) => format!("{}…", &line[..end]),
         None => line,
     }

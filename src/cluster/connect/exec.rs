@@ -20,7 +20,7 @@ use serde_json::{Value, json};
 use super::error::{ConnectError, shown};
 
 /// Process-wide cache of plugins, so that a watch does not log in again on each reconnect.
-static KNOWN: Mutex<Vec<(Value, Arc<Plugin>)>> = Mutex::new(Vec::new());
+static PLUGINS: Mutex<Vec<(Value, Arc<Plugin>)>> = Mutex::new(Vec::new());
 
 /// A credential plugin and its cached credential.
 pub(super) struct Plugin {
@@ -29,13 +29,13 @@ pub(super) struct Plugin {
     cluster: Option<ExecAuthCluster>,
     /// Whether the plugin must not prompt or print, as during shell completion.
     quiet: bool,
-    printed: Mutex<Option<Arc<Printed>>>,
+    printed: Mutex<Option<Arc<PluginCredential>>>,
     /// Held while the plugin runs, so that concurrent requests prompt the user only once.
     running: Mutex<()>,
 }
 
 /// A credential returned by a plugin.
-pub(super) struct Printed {
+pub(super) struct PluginCredential {
     pub(super) token: Option<String>,
     certificate: Option<Arc<CertifiedKey>>,
     expires: Option<Timestamp>,
@@ -71,13 +71,13 @@ impl std::fmt::Debug for Plugin {
 
 impl Plugin {
     /// Returns the cached plugin for this configuration, or creates it.
-    pub(super) fn of(
+    pub(super) fn cached(
         config: ExecConfig,
         cluster: Option<ExecAuthCluster>,
         quiet: bool,
     ) -> Arc<Self> {
         let key = json!([config, cluster, quiet]);
-        let mut known = lock(&KNOWN);
+        let mut known = lock(&PLUGINS);
         if let Some((_, plugin)) = known.iter().find(|(other, _)| *other == key) {
             return plugin.clone();
         }
@@ -93,21 +93,23 @@ impl Plugin {
     }
 
     /// Returns the cached credential, or runs the plugin if it is missing or expired.
-    pub(super) async fn credential(self: &Arc<Self>) -> Result<Arc<Printed>, ConnectError> {
+    pub(super) async fn credential(
+        self: &Arc<Self>,
+    ) -> Result<Arc<PluginCredential>, ConnectError> {
         if let Some(printed) = self.valid() {
             return Ok(printed);
         }
         let plugin = self.clone();
-        let run = tokio::task::spawn_blocking(move || plugin.renewed());
+        let run = tokio::task::spawn_blocking(move || plugin.renew());
         run.await.map_err(|error| self.failed(&error.to_string()))?
     }
 
-    fn valid(&self) -> Option<Arc<Printed>> {
+    fn valid(&self) -> Option<Arc<PluginCredential>> {
         let printed = lock(&self.printed).clone();
         printed.filter(|printed| printed.expires.is_none_or(|expires| Timestamp::now() < expires))
     }
 
-    fn renewed(&self) -> Result<Arc<Printed>, ConnectError> {
+    fn renew(&self) -> Result<Arc<PluginCredential>, ConnectError> {
         let _alone = lock(&self.running);
         if let Some(printed) = self.valid() {
             return Ok(printed);
@@ -119,7 +121,7 @@ impl Plugin {
 
     /// Discards a credential that the server rejected, so that the next request runs the plugin
     /// again.
-    pub(super) fn refused(&self, printed: &Arc<Printed>) {
+    pub(super) fn invalidate(&self, printed: &Arc<PluginCredential>) {
         let mut last = lock(&self.printed);
         if last.as_ref().is_some_and(|last| Arc::ptr_eq(last, printed)) {
             *last = None;
@@ -145,7 +147,7 @@ impl Plugin {
         }
     }
 
-    fn run(&self) -> Result<Printed, ConnectError> {
+    fn run(&self) -> Result<PluginCredential, ConnectError> {
         let config = &self.config;
         let name = config.command.clone().unwrap_or_default();
         let interactive = self.interactive()?;
@@ -194,7 +196,7 @@ impl Plugin {
         if token.is_none() && certificate.is_none() {
             return Err(self.failed("it printed no credential"));
         }
-        Ok(Printed { token, certificate, expires: status.expiration_timestamp })
+        Ok(PluginCredential { token, certificate, expires: status.expiration_timestamp })
     }
 }
 

@@ -149,7 +149,7 @@ fn text(bytes: Vec<u8>) -> Option<String> {
 
 /// Writes refreshed OIDC tokens to the file that defines the user, as kubectl does
 /// (`clientcmd/config.go`, Persist and ModifyConfig).
-pub(super) fn keep_login(path: &Path, user: &str, settings: &Settings) -> io::Result<()> {
+pub(super) fn save_tokens(path: &Path, user: &str, settings: &Settings) -> io::Result<()> {
     let _lock = Lock::new(path)?;
     let mut file = read(path).map_err(io::Error::other)?;
     let Some(provider) = file.user(user).and_then(|user| user.auth_provider.as_mut()) else {

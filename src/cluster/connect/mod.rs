@@ -197,7 +197,7 @@ impl Connection {
                 Preferences::read(flags.kuberc.as_deref(), environment)?.allow(command)?;
                 let exec = user.exec.take().unwrap_or_default();
                 let described = exec.provide_cluster_info.then_some(described);
-                Some(Source::Plugin(Plugin::of(exec, described, environment.quiet)))
+                Some(Source::Plugin(Plugin::cached(exec, described, environment.quiet)))
             }
             Credential::Provider(name) if name == "oidc" => {
                 let (file, name) = origin.unwrap_or_default();

@@ -23,7 +23,7 @@ use super::error::{ConnectError, shown, without_password};
 use super::{CONNECT_TIMEOUT, Environment, file, proxy, tls, transport};
 
 /// A token counts as expired this long before its actual expiry.
-const MARGIN: SignedDuration = SignedDuration::from_secs(10);
+const EXPIRY_MARGIN: SignedDuration = SignedDuration::from_secs(10);
 
 /// The `config` map of an `auth-provider`.
 pub(super) type Settings = HashMap<String, String>;
@@ -59,7 +59,7 @@ impl Login {
         // Hold the lock during the refresh, because a refresh token may be single-use.
         let mut settings = self.settings.lock().await;
         if let Some(token) = given(&settings, "id-token")
-            && expires(token)? > Timestamp::now() + MARGIN
+            && expires(token)? > Timestamp::now() + EXPIRY_MARGIN
         {
             return Ok(token.to_owned());
         }
@@ -76,7 +76,7 @@ impl Login {
         if let Some(refresh) = tokens.refresh_token.filter(|refresh| !refresh.is_empty()) {
             renewed.insert("refresh-token".to_owned(), refresh);
         }
-        file::keep_login(&self.file, &self.user, &renewed).map_err(|error| {
+        file::save_tokens(&self.file, &self.user, &renewed).map_err(|error| {
             failed(format!("the renewed tokens cannot be kept in {}: {error}", self.file.display()))
         })?;
         *settings = renewed;

@@ -8,7 +8,7 @@ use tempfile::TempDir;
 use crate::cluster::connect::flags::RequestTimeout;
 use crate::cluster::live::Reader;
 
-use super::error::SHOWN;
+use super::error::MAX_SHOWN_CHARS;
 use super::*;
 
 const CONFIG: &str = r#"
@@ -378,7 +378,7 @@ fn renewed_tokens_are_kept_beside_what_else_the_file_says() {
     let path = write(&dir, "config", text);
     let renewed = [("client-id", "me"), ("id-token", "new"), ("refresh-token", "0777")];
     let renewed = renewed.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
-    file::keep_login(&path, "u", &renewed).unwrap();
+    file::save_tokens(&path, "u", &renewed).unwrap();
     let mut expected: serde_json::Value = serde_saphyr::from_str(text).unwrap();
     expected["users"][1]["user"]["auth-provider"]["config"] = serde_json::json!(renewed);
     let written: serde_json::Value =
@@ -464,7 +464,7 @@ fn passwords_and_control_characters_are_not_shown() {
     assert_eq!(without_password("https://u:p@h:1/x@y"), "https://h:1/x@y");
     assert_eq!(without_password("https://h/x"), "https://h/x");
     assert_eq!(shown("a\n\x1b[31m  b"), "a [31m b");
-    assert_eq!(shown(&"ä".repeat(1000)).chars().count(), SHOWN + 1);
+    assert_eq!(shown(&"ä".repeat(1000)).chars().count(), MAX_SHOWN_CHARS + 1);
 }
 
 #[test]

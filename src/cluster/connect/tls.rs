@@ -56,7 +56,7 @@ pub(super) fn client_config(config: &Config) -> Result<ClientConfig, ConnectErro
     })?;
     let roots = config.root_cert.as_deref().unwrap_or_default();
     if !config.accept_invalid_certs && !roots.is_empty() {
-        let trusted = Trusted::new(roots).map_err(|error| unusable(error.to_string()))?;
+        let trusted = RootPoolVerifier::new(roots).map_err(|error| unusable(error.to_string()))?;
         tls.dangerous().set_certificate_verifier(Arc::new(trusted));
     }
     Ok(tls)
@@ -66,12 +66,12 @@ pub(super) fn client_config(config: &Config) -> Result<ClientConfig, ConnectErro
 /// `Verify` does. Plain rustls rejects a self-signed CA certificate used by a server, and a pinned
 /// leaf certificate.
 #[derive(Debug)]
-struct Trusted {
+struct RootPoolVerifier {
     certificates: Vec<CertificateDer<'static>>,
     authorities: Arc<WebPkiServerVerifier>,
 }
 
-impl Trusted {
+impl RootPoolVerifier {
     fn new(certificates: &[Vec<u8>]) -> Result<Self, Box<dyn std::error::Error>> {
         let certificates: Vec<CertificateDer<'static>> =
             certificates.iter().cloned().map(CertificateDer::from).collect();
@@ -87,7 +87,7 @@ impl Trusted {
     }
 }
 
-impl ServerCertVerifier for Trusted {
+impl ServerCertVerifier for RootPoolVerifier {
     fn verify_server_cert(
         &self,
         certificate: &CertificateDer<'_>,

@@ -21,11 +21,11 @@ use crate::cluster::snapshot::Reason;
 /// Number of namespaces in every cluster, including `default`
 /// (`pkg/controlplane/controller/systemnamespaces`). A dump with fewer was taken without
 /// `--all-namespaces`.
-const EVERY_NAMESPACE: usize = 4;
+const BUILT_IN_NAMESPACES: usize = 4;
 
 /// The supported kinds that `kubectl cluster-info dump` writes
 /// (`staging/src/k8s.io/kubectl/pkg/cmd/clusterinfo/clusterinfo_dump.go`).
-const DUMPED: [Kind; 7] = [
+const DUMP_KINDS: [Kind; 7] = [
     Kind::Node,
     Kind::Pod,
     Kind::Service,
@@ -37,7 +37,7 @@ const DUMPED: [Kind; 7] = [
 
 /// A summary of one list in an input.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Listed {
+pub(super) struct ListSummary {
     /// The item kind of a typed list such as `PodList`. The API server writes typed lists, while
     /// `kubectl get` writes a generic `List`.
     pub(super) typed: Option<Kind>,
@@ -48,7 +48,7 @@ pub(super) struct Listed {
     pub(super) node: Option<String>,
 }
 
-impl Listed {
+impl ListSummary {
     fn holds(&self, kind: Kind) -> bool {
         self.typed == Some(kind) || self.kinds.contains(&kind)
     }
@@ -56,8 +56,8 @@ impl Listed {
 
 /// A summary of how all inputs were structured.
 #[derive(Debug, Default)]
-pub(super) struct Held {
-    pub(super) lists: Vec<Listed>,
+pub(super) struct CaptureLayout {
+    pub(super) lists: Vec<ListSummary>,
     /// Kinds of the objects that appeared outside any list.
     pub(super) single: BTreeSet<Kind>,
     /// Number of event lists. A cluster dump has one per namespace.
@@ -66,7 +66,7 @@ pub(super) struct Held {
 
 /// The part of the cluster that a capture covers for one kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Reach {
+pub(super) enum Extent {
     /// The whole cluster.
     Whole,
     /// Only these namespaces.
@@ -77,7 +77,7 @@ pub(super) enum Reach {
     Part,
 }
 
-impl Reach {
+impl Extent {
     /// Returns the reason to report for the part that is not covered.
     pub(super) fn reason(&self) -> Reason {
         match self {
@@ -90,12 +90,12 @@ impl Reach {
 
 /// Determines which pods a capture covers. `complete` overrides weak signs, but not those of a
 /// capture that can never be complete.
-pub(super) fn pods(held: &Held, objects: &Listings, complete: bool) -> Reach {
-    if !running(objects) {
-        return Reach::Whole;
+pub(super) fn pod_extent(held: &CaptureLayout, objects: &Listings, complete: bool) -> Extent {
+    if !has_kubelets(objects) {
+        return Extent::Whole;
     }
-    match by_lists(held, objects, complete) {
-        Reach::Whole if lacks_pods(objects) => Reach::Part,
+    match extent_from_lists(held, objects, complete) {
+        Extent::Whole if lacks_pods(objects) => Extent::Part,
         reach => reach,
     }
 }
@@ -124,12 +124,12 @@ fn lacks_pods(objects: &Listings) -> bool {
     let daemon_sets = objects.daemon_sets.seen().iter();
     deployments.clone().any(|set| lacks(&set.metadata, "ReplicaSet", set.status.ready_replicas))
         || daemon_sets.clone().any(|set| lacks(&set.metadata, "DaemonSet", set.status.number_ready))
-        || empty_among_others(objects, &daemons)
+        || has_unexpectedly_empty_node(objects, &daemons)
 }
 
 /// Returns whether a Ready, untainted node has no pods although the other such nodes run DaemonSet
 /// pods. At least two nodes must run them.
-fn empty_among_others(objects: &Listings, daemons: &BTreeSet<&str>) -> bool {
+fn has_unexpectedly_empty_node(objects: &Listings, daemons: &BTreeSet<&str>) -> bool {
     let used: BTreeSet<&str> = objects.pods.seen().iter().filter_map(Pod::node).collect();
     let open = |node: &&Node| node.ready() && node.spec.taints.is_empty();
     let mut nodes =
@@ -139,42 +139,42 @@ fn empty_among_others(objects: &Listings, daemons: &BTreeSet<&str>) -> bool {
         && nodes.all(|node| daemons.contains(node) || !used.contains(node))
 }
 
-fn by_lists(held: &Held, objects: &Listings, complete: bool) -> Reach {
-    let lists: Vec<&Listed> = held.lists.iter().filter(|list| list.holds(Kind::Pod)).collect();
-    if let Some(node) = of_one_node(held, &lists, objects) {
-        return Reach::Node(node);
+fn extent_from_lists(held: &CaptureLayout, objects: &Listings, complete: bool) -> Extent {
+    let lists: Vec<&ListSummary> = held.lists.iter().filter(|list| list.holds(Kind::Pod)).collect();
+    if let Some(node) = selected_node(held, &lists, objects) {
+        return Extent::Node(node);
     }
-    let spans = |list: &&Listed| {
+    let spans = |list: &&ListSummary| {
         list.typed == Some(Kind::Pod) && !list.kinds.is_empty() && list.namespace.is_none()
     };
     if lists.iter().any(spans) {
-        return Reach::Whole;
+        return Extent::Whole;
     }
     if held.events > 0 {
-        return match complete || held.events >= EVERY_NAMESPACE {
-            true => Reach::Whole,
-            false => Reach::Namespaces(namespaces(objects)),
+        return match complete || held.events >= BUILT_IN_NAMESPACES {
+            true => Extent::Whole,
+            false => Extent::Namespaces(namespaces(objects)),
         };
     }
-    if inspected(held, &lists, objects) {
-        return Reach::Namespaces(namespaces(objects));
+    if is_selected_namespaces(held, &lists, objects) {
+        return Extent::Namespaces(namespaces(objects));
     }
     let typed = lists.iter().any(|list| list.typed == Some(Kind::Pod));
     let namespaces = namespaces(objects);
     if complete || typed {
-        return Reach::Whole;
+        return Extent::Whole;
     }
     if namespaces.len() == 1 {
-        return Reach::Namespaces(namespaces);
+        return Extent::Namespaces(namespaces);
     }
     let single = held.single.contains(&Kind::Pod);
     let each = lists.iter().map(|list| list.namespace.clone()).collect::<Option<Vec<String>>>();
-    each.filter(|_| !single).map_or(Reach::Whole, Reach::Namespaces)
+    each.filter(|_| !single).map_or(Extent::Whole, Extent::Namespaces)
 }
 
 /// Returns whether the capture is of a cluster with real kubelets. Such a cluster always has
 /// objects in several namespaces.
-pub(super) fn running(objects: &Listings) -> bool {
+pub(super) fn has_kubelets(objects: &Listings) -> bool {
     let kubelet = |node: &Node| !node.status.node_info.container_runtime_version.is_empty();
     // Without Node objects, look for `startTime`, which a kubelet sets when it accepts a pod.
     let taken = |pod: &Pod| pod.status.start_time.get().is_some();
@@ -190,7 +190,7 @@ pub(super) fn running(objects: &Listings) -> bool {
 /// A node with a Ready pod is marked Ready, because the node controller clears the Ready condition
 /// of all pods on an unresponsive node (`pkg/controller/util/node/controller_utils.go`,
 /// MarkPodsNotReady).
-pub(super) fn named_by_pods(objects: &Listings) -> Vec<Node> {
+pub(super) fn nodes_from_pods(objects: &Listings) -> Vec<Node> {
     let mut answers: BTreeMap<&str, bool> = BTreeMap::new();
     for pod in objects.pods.seen() {
         if let Some(node) = pod.node() {
@@ -212,14 +212,14 @@ pub(super) fn named_by_pods(objects: &Listings) -> Vec<Node> {
 
 /// Returns whether the capture is from `kubectl cluster-info dump`. Other tools put the events of
 /// all namespaces in one list.
-pub(super) fn dumped(held: &Held) -> bool {
+pub(super) fn is_cluster_dump(held: &CaptureLayout) -> bool {
     let pods = held.lists.iter().filter(|list| list.typed == Some(Kind::Pod));
     held.events > 0 && pods.count() >= held.events.min(2)
 }
 
 /// Returns whether `kubectl cluster-info dump` includes `kind`.
-pub(super) fn dumps(kind: Kind) -> bool {
-    DUMPED.contains(&kind)
+pub(super) fn dump_includes(kind: Kind) -> bool {
+    DUMP_KINDS.contains(&kind)
 }
 
 fn namespaces(objects: &Listings) -> Vec<String> {
@@ -232,7 +232,11 @@ fn namespaces(objects: &Listings) -> Vec<String> {
 /// A must-gather has one pod list per namespace, and fewer lists than the cluster has namespaces
 /// (if that number is known). A support bundle has a list for every namespace, so it does not
 /// match.
-fn inspected(held: &Held, lists: &[&Listed], objects: &Listings) -> bool {
+fn is_selected_namespaces(
+    held: &CaptureLayout,
+    lists: &[&ListSummary],
+    objects: &Listings,
+) -> bool {
     let each = lists.iter().all(|list| {
         list.typed == Some(Kind::Pod) && (list.namespace.is_some() || list.kinds.is_empty())
     });
@@ -251,7 +255,11 @@ fn inspected(held: &Held, lists: &[&Listed], objects: &Listings) -> bool {
 ///
 /// All listed pods must be on one node although another node is Ready. One of them must be a
 /// DaemonSet pod or a mirror pod, since other nodes would have such pods too.
-fn of_one_node(held: &Held, lists: &[&Listed], objects: &Listings) -> Option<String> {
+fn selected_node(
+    held: &CaptureLayout,
+    lists: &[&ListSummary],
+    objects: &Listings,
+) -> Option<String> {
     let node = lists.first()?.node.clone()?;
     let alone = lists.iter().all(|list| list.node.as_ref() == Some(&node))
         && !held.single.contains(&Kind::Pod)

@@ -11,7 +11,7 @@ use crate::cluster::objects::Meta;
 use crate::cluster::snapshot::Scope;
 
 /// Rejects names that start with `-`. kubectl would parse them as flags in a suggested command.
-pub(super) fn names(objects: &Listings) -> Result<(), InputError> {
+pub(super) fn check_names(objects: &Listings) -> Result<(), InputError> {
     for &kind in Kind::ALL {
         if let Some(meta) = objects.metas(kind).find(|meta| meta.name.starts_with('-')) {
             let what = format!(
@@ -19,7 +19,7 @@ pub(super) fn names(objects: &Listings) -> Result<(), InputError> {
                 kind.info().kind,
                 plain(&meta.name)
             );
-            return Err(InputError::new(what).with_hint(super::REFUSED));
+            return Err(InputError::new(what).with_hint(super::INVALID_OBJECT_HINT));
         }
     }
     Ok(())
@@ -46,7 +46,7 @@ pub(super) fn owned_elsewhere(objects: &Listings, kind: Kind, namespaces: &[Stri
 /// # Errors
 /// Fails if Deployments have ready replicas but no pods were captured. Nothing can be predicted
 /// then.
-pub(super) fn whole(objects: &Listings) -> Result<BTreeSet<Kind>, InputError> {
+pub(super) fn missing_kinds(objects: &Listings) -> Result<BTreeSet<Kind>, InputError> {
     // A capture that includes PriorityClasses is probably thorough, so trust that missing owners
     // were deleted. The exception is several missing DaemonSets with none left.
     let several = objects.tried(Kind::PriorityClass);
@@ -111,7 +111,7 @@ mod tests {
             let pod = serde_json::json!({"metadata": {"name": "web-5d-1", "namespace": "app",
                 "labels": labels, "ownerReferences": owner}});
             objects.insert(Kind::Pod, pod).unwrap();
-            whole(&objects).unwrap()
+            missing_kinds(&objects).unwrap()
         };
         let hash = serde_json::json!({"pod-template-hash": "5d"});
         assert_eq!(lacking(hash), BTreeSet::from([Kind::Deployment, Kind::ReplicaSet]));
@@ -129,7 +129,7 @@ mod tests {
                 let pod = serde_json::json!({"metadata": {"name": set, "ownerReferences": owner}});
                 objects.insert(Kind::Pod, pod).unwrap();
             }
-            whole(&objects).unwrap()
+            missing_kinds(&objects).unwrap()
         };
         assert_eq!(lacking(&["proxy"]), BTreeSet::new());
         assert_eq!(lacking(&["proxy", "logs"]), BTreeSet::from([Kind::DaemonSet]));

@@ -3,10 +3,10 @@
 use encoding_rs::{Encoding, UTF_16BE, UTF_16LE};
 
 use crate::cluster::input_error::InputError;
-use crate::cluster::position::Place;
+use crate::cluster::position::Position;
 
 /// Hint for a file that switches encoding partway through.
-pub(super) const APPENDED: &str = "a part of it is in UTF-16, as `>>` of Windows PowerShell \
+pub(super) const MIXED_ENCODING_HINT: &str = "a part of it is in UTF-16, as `>>` of Windows PowerShell \
     appends it: capture it again into one new file";
 
 /// Detects UTF-16 from the first bytes of an input.
@@ -23,7 +23,7 @@ pub(super) fn utf16(beginning: &[u8]) -> Option<&'static Encoding> {
 }
 
 /// Builds the error for invalid UTF-8 at `offset`. `start` is the position of `bytes` in the input.
-pub(super) fn unknown(bytes: &[u8], offset: usize, start: Place) -> InputError {
+pub(super) fn unknown(bytes: &[u8], offset: usize, start: Position) -> InputError {
     let (before, rest) = bytes.split_at(offset.min(bytes.len()));
     let byte = rest.first().copied().unwrap_or_default();
     let error = InputError::new(format!(
@@ -32,7 +32,7 @@ pub(super) fn unknown(bytes: &[u8], offset: usize, start: Place) -> InputError {
     .at(start.after(before));
     let control = |byte: &u8| *byte < b' ' && !byte.is_ascii_whitespace();
     if matches!(rest, [0, 1..=0x7f, 0, ..] | [0xff, 0xfe, ..] | [0xfe, 0xff, ..]) {
-        error.with_hint(APPENDED)
+        error.with_hint(MIXED_ENCODING_HINT)
     } else if bytes.iter().any(control) {
         error.with_hint("give manifests as text, such as `kubectl get … -o yaml` prints")
     } else {
@@ -42,7 +42,7 @@ pub(super) fn unknown(bytes: &[u8], offset: usize, start: Place) -> InputError {
         );
         // A streaming caller has the start of the line, and attaches the excerpt itself.
         match start {
-            Place::START => error.showing(&String::from_utf8_lossy(bytes), start),
+            Position::START => error.with_excerpt(&String::from_utf8_lossy(bytes), start),
             _ => error,
         }
     }

@@ -9,17 +9,17 @@ use serde_json::value::RawValue;
 use serde_json::{Deserializer, Value};
 
 use super::encoding;
-use super::node::{Mismatch, Node, Step};
-use super::sink::{Around, Item, Sink};
+use super::node::{Node, Step, TypeMismatch};
+use super::sink::{Item, ListContext, Sink};
 use super::text::TextReader;
-use super::{DUMPED, FENCE, LOGS, LOGS_END, Limits};
+use super::{CODE_FENCE_HINT, DUMP_TRAILER, LOGS_END, LOGS_START, Limits};
 use crate::cluster::input_error::{InputError, plain};
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
-use crate::cluster::position::Place;
+use crate::cluster::position::Position;
 
 /// The byte order mark. Concatenated files may have one before each document.
-const MARK: char = '\u{feff}';
+const BYTE_ORDER_MARK: char = '\u{feff}';
 
 /// Feeds all documents from `reader` to the sink.
 pub(super) fn read(
@@ -27,32 +27,34 @@ pub(super) fn read(
     limits: Limits,
     sink: &mut Sink<'_>,
 ) -> Result<(), InputError> {
-    let mut scanner = Scanner { reader, place: Place::START, left: limits.json, limits };
+    let mut scanner = Scanner { reader, place: Position::START, left: limits.json, limits };
     loop {
-        scanner.white()?;
+        scanner.skip_whitespace()?;
         match scanner.peek()? {
             None => return Ok(()),
             Some(b'{') => {
-                sink.tally.documents += 1;
+                sink.summary.documents += 1;
                 scanner.document(sink)?;
             }
             Some(b'[') => {
-                sink.tally.documents += 1;
-                scanner.items(sink, &Around::Nothing, &mut Vec::new())?;
+                sink.summary.documents += 1;
+                scanner.items(sink, &ListContext::Nothing, &mut Vec::new())?;
                 sink.end_of_document(true);
             }
-            Some(_) if scanner.fill()?.starts_with(MARK) => {
-                scanner.take(MARK.len_utf8(), &mut String::new())?
+            Some(_) if scanner.fill()?.starts_with(BYTE_ORDER_MARK) => {
+                scanner.take(BYTE_ORDER_MARK.len_utf8(), &mut String::new())?
             }
             Some(b'=') => scanner.logs()?,
             Some(b'#' | b'/') => scanner.line(&mut String::new())?,
-            Some(b'C') if scanner.fill()?.starts_with(DUMPED) => scanner.line(&mut String::new())?,
+            Some(b'C') if scanner.fill()?.starts_with(DUMP_TRAILER) => {
+                scanner.line(&mut String::new())?
+            }
             Some(byte) => return Err(scanner.unexpected(byte)),
         }
     }
 }
 
-fn shown(byte: u8) -> String {
+fn describe_byte(byte: u8) -> String {
     match byte {
         b'[' => "a list".to_owned(),
         b'"' => "text".to_owned(),
@@ -65,7 +67,7 @@ fn shown(byte: u8) -> String {
 /// value afterwards.
 struct Scanner<R> {
     reader: TextReader<R>,
-    place: Place,
+    place: Position,
     /// Bytes remaining before the input size limit.
     left: u64,
     limits: Limits,
@@ -84,7 +86,7 @@ impl<R: Read> Scanner<R> {
     /// Counts bytes against the input size limit.
     fn spend(&mut self, count: usize) -> Result<(), InputError> {
         self.left = self.left.checked_sub(count as u64).ok_or_else(|| {
-            super::over("JSON input", self.limits.json)
+            super::limit_exceeded("JSON input", self.limits.json)
                 .with_hint("capture fewer kinds at a time: -f may be repeated")
         })?;
         Ok(())
@@ -94,7 +96,7 @@ impl<R: Read> Scanner<R> {
     fn take(&mut self, count: usize, out: &mut String) -> Result<(), InputError> {
         self.spend(count)?;
         if out.len() + count > self.limits.object {
-            return Err(super::over("object", self.limits.object as u64).at(self.place));
+            return Err(super::limit_exceeded("object", self.limits.object as u64).at(self.place));
         }
         let place = self.place;
         let next = self.fill()?;
@@ -107,7 +109,7 @@ impl<R: Read> Scanner<R> {
     }
 
     /// Moves leading whitespace to `out`.
-    fn white_into(&mut self, out: &mut String) -> Result<(), InputError> {
+    fn take_whitespace(&mut self, out: &mut String) -> Result<(), InputError> {
         loop {
             let buffer = self.fill()?;
             let count =
@@ -119,7 +121,7 @@ impl<R: Read> Scanner<R> {
         }
     }
 
-    fn white(&mut self) -> Result<(), InputError> {
+    fn skip_whitespace(&mut self) -> Result<(), InputError> {
         loop {
             let mut skipped = String::new();
             let buffer = self.fill()?;
@@ -143,7 +145,7 @@ impl<R: Read> Scanner<R> {
             let place = self.place;
             let buffer = self.fill()?;
             if buffer.is_empty() {
-                return Err(cut("a value").at(place));
+                return Err(truncated("a value").at(place));
             }
             let mut end = None;
             for (index, byte) in buffer.bytes().enumerate() {
@@ -185,11 +187,11 @@ impl<R: Read> Scanner<R> {
 
     /// Builds the error for a byte that cannot start a document.
     fn unexpected(&self, byte: u8) -> InputError {
-        let error =
-            InputError::new(format!("expected an object, found {}", shown(byte))).at(self.place);
+        let error = InputError::new(format!("expected an object, found {}", describe_byte(byte)))
+            .at(self.place);
         error.with_hint(match byte {
-            b'`' => FENCE,
-            0 => encoding::APPENDED,
+            b'`' => CODE_FENCE_HINT,
+            0 => encoding::MIXED_ENCODING_HINT,
             _ => "JSON input is one object after the other, each beginning with {",
         })
     }
@@ -199,7 +201,7 @@ impl<R: Read> Scanner<R> {
         let start = self.unexpected(b'=');
         let mut line = String::new();
         self.line(&mut line)?;
-        if !line.starts_with(LOGS) {
+        if !line.starts_with(LOGS_START) {
             return Err(start);
         }
         self.reader.lenient(true);
@@ -207,7 +209,7 @@ impl<R: Read> Scanner<R> {
             line.clear();
             self.line(&mut line)?;
             if line.is_empty() {
-                return Err(cut("a container's logs").at(self.place));
+                return Err(truncated("a container's logs").at(self.place));
             }
         }
         self.reader.lenient(false);
@@ -250,9 +252,9 @@ impl<R: Read> Scanner<R> {
         let mut items = None;
         self.take(1, &mut whole.text)?;
         loop {
-            self.white_into(&mut whole.text)?;
+            self.take_whitespace(&mut whole.text)?;
             match self.peek()? {
-                None => return Err(cut("an object").at(self.place)),
+                None => return Err(truncated("an object").at(self.place)),
                 Some(b'}') => {
                     self.take(1, &mut whole.text)?;
                     return Ok(items);
@@ -264,17 +266,17 @@ impl<R: Read> Scanner<R> {
                     if whole.text.len() == key {
                         return Err(InputError::new("expected a field or the end of the object")
                             .at(self.place)
-                            .with_hint(super::CORRECT));
+                            .with_hint(super::SYNTAX_HINT));
                     }
                     if &whole.text[key..] != r#""items""# {
                         continue;
                     }
-                    self.white_into(&mut whole.text)?;
+                    self.take_whitespace(&mut whole.text)?;
                     if self.peek()? != Some(b':') {
                         continue;
                     }
                     self.take(1, &mut whole.text)?;
-                    self.white_into(&mut whole.text)?;
+                    self.take_whitespace(&mut whole.text)?;
                     if self.peek()? == Some(b'[') {
                         items.get_or_insert_default();
                         let around = whole.head_so_far();
@@ -295,32 +297,36 @@ impl<R: Read> Scanner<R> {
     fn items(
         &mut self,
         sink: &mut Sink<'_>,
-        around: &Around,
+        around: &ListContext,
         held: &mut Vec<Text>,
     ) -> Result<(), InputError> {
         let mut waiting = 0;
         self.take(1, &mut String::new())?;
         let mut first = true;
         loop {
-            self.white()?;
+            self.skip_whitespace()?;
             match (self.peek()?, first) {
-                (None, _) => return Err(cut("a list").at(self.place)),
+                (None, _) => return Err(truncated("a list").at(self.place)),
                 (Some(b']'), _) => return self.take(1, &mut String::new()),
                 (Some(b','), false) => {
                     self.take(1, &mut String::new())?;
-                    self.white()?;
+                    self.skip_whitespace()?;
                 }
                 (Some(_), true) => {}
                 (Some(byte), false) => {
-                    let error =
-                        InputError::new(format!("expected `,` or `]`, found {}", shown(byte)))
-                            .at(self.place);
+                    let error = InputError::new(format!(
+                        "expected `,` or `]`, found {}",
+                        describe_byte(byte)
+                    ))
+                    .at(self.place);
                     let place = self.place;
-                    return Err(error.with_hint(super::CORRECT).showing(self.fill()?, place));
+                    return Err(error
+                        .with_hint(super::SYNTAX_HINT)
+                        .with_excerpt(self.fill()?, place));
                 }
             }
             first = false;
-            if self.whole_item(sink, around)? {
+            if self.try_buffered_item(sink, around)? {
                 continue;
             }
             let mut item = Text::new(self.place);
@@ -328,7 +334,7 @@ impl<R: Read> Scanner<R> {
                 Ok(()) if item.text.is_empty() => {
                     return Err(InputError::new("expected an item of the list")
                         .at(self.place)
-                        .with_hint(super::CORRECT));
+                        .with_hint(super::SYNTAX_HINT));
                 }
                 Ok(()) => {}
                 Err(error) => return Err(item.syntax().unwrap_or_else(|| item.show(error))),
@@ -336,7 +342,7 @@ impl<R: Read> Scanner<R> {
             if let Some(item) = sink.item(item, around)? {
                 waiting += item.text.len();
                 if waiting > self.limits.object {
-                    return Err(super::over(
+                    return Err(super::limit_exceeded(
                         "list whose items come before its kind",
                         self.limits.object as u64,
                     )
@@ -349,7 +355,11 @@ impl<R: Read> Scanner<R> {
 
     /// Tries the fast path, which parses a fully buffered item of a supported kind once, in place.
     /// Returns false if the caller must read the item instead.
-    fn whole_item(&mut self, sink: &mut Sink<'_>, around: &Around) -> Result<bool, InputError> {
+    fn try_buffered_item(
+        &mut self,
+        sink: &mut Sink<'_>,
+        around: &ListContext,
+    ) -> Result<bool, InputError> {
         let place = self.place;
         let buffer = self.fill()?;
         let Some(length) = sink.first(buffer, around) else {
@@ -362,27 +372,27 @@ impl<R: Read> Scanner<R> {
     }
 }
 
-fn cut(what: &str) -> InputError {
+fn truncated(what: &str) -> InputError {
     InputError::new(format!("the input ends in the middle of {what}"))
         .with_hint("the input is cut: capture it again")
 }
 
 /// The source text of one JSON value.
 struct Text {
-    start: Place,
+    start: Position,
     text: String,
     /// For each removed `items` array, the offset in `text` after it and the matching input
     /// position.
-    cuts: Vec<(usize, Place)>,
+    cuts: Vec<(usize, Position)>,
 }
 
 impl Text {
-    fn new(start: Place) -> Self {
+    fn new(start: Position) -> Self {
         Self { start, text: String::new(), cuts: Vec::new() }
     }
 
     /// Maps an offset in `text` to its position in the input.
-    fn place(&self, offset: usize) -> Place {
+    fn place(&self, offset: usize) -> Position {
         let cut = self.cuts.iter().rfind(|(from, _)| *from <= offset);
         let (from, start) = cut.copied().unwrap_or((0, self.start));
         start.after(&self.text.as_bytes()[from..offset.clamp(from, self.text.len())])
@@ -391,17 +401,17 @@ impl Text {
     /// Returns the first syntax error in the text, ignoring an unexpected end.
     fn syntax(&self) -> Option<InputError> {
         let error = serde_json::from_str::<IgnoredAny>(&self.text).err()?;
-        error.is_syntax().then(|| self.wrong(&error))
+        error.is_syntax().then(|| self.parse_error(&error))
     }
 
-    fn wrong(&self, error: &serde_json::Error) -> InputError {
+    fn parse_error(&self, error: &serde_json::Error) -> InputError {
         let message = error.to_string();
         let message =
             message.rsplit_once(" at line ").map_or(message.as_str(), |(message, _)| message);
         let lines = self.text.split_inclusive('\n').take(error.line().saturating_sub(1));
         let offset = lines.map(str::len).sum::<usize>() + error.column().saturating_sub(1);
         let wrong =
-            InputError::new(format!("not JSON: {}", plain(message))).with_hint(super::CORRECT);
+            InputError::new(format!("not JSON: {}", plain(message))).with_hint(super::SYNTAX_HINT);
         self.show(wrong.at(self.place(offset)))
     }
 
@@ -411,13 +421,13 @@ impl Text {
         let next = self.cuts.partition_point(|(_, start)| *start <= place);
         let (from, start) = next.checked_sub(1).map_or((0, self.start), |last| self.cuts[last]);
         let to = self.cuts.get(next).map_or(self.text.len(), |(offset, _)| *offset);
-        error.showing(&self.text[from..to], start)
+        error.with_excerpt(&self.text[from..to], start)
     }
 
     /// Derives the list context from the fields read so far.
-    fn head_so_far(&self) -> Around {
+    fn head_so_far(&self) -> ListContext {
         let text = format!("{}null}}", self.text);
-        serde_json::from_str(&text).map_or(Around::Unknown, |head| Around::of(&head))
+        serde_json::from_str(&text).map_or(ListContext::Unknown, |head| ListContext::of(&head))
     }
 
     /// Parses the text again on a slower path, to find the field with the wrong type.
@@ -428,15 +438,15 @@ impl Text {
         &self,
         error: &serde_json::Error,
         kind: Option<Kind>,
-        load: impl FnOnce(&Node) -> Result<T, Mismatch>,
+        load: impl FnOnce(&Node) -> Result<T, TypeMismatch>,
     ) -> Result<T, InputError> {
         if !error.is_data() {
-            return Err(self.wrong(error));
+            return Err(self.parse_error(error));
         }
         let text = self.text.as_str();
         let node = serde_json::from_str::<Value>(text)
             .map(Node::from)
-            .map_err(|error| self.wrong(&error))?;
+            .map_err(|error| self.parse_error(&error))?;
         load(&node).map_err(|mismatch| {
             let offset = locate(text, &mismatch.steps)
                 .map_or(0, |value| value.as_ptr().addr() - text.as_ptr().addr());
@@ -486,7 +496,7 @@ impl Item for Text {
         .document(sink)
     }
 
-    fn blame(&self, error: InputError) -> InputError {
+    fn with_position(&self, error: InputError) -> InputError {
         self.show(error.at(self.start))
     }
 }

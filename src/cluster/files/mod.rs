@@ -30,20 +30,20 @@ use std::path::{Path, PathBuf};
 
 use encoding_rs_io::DecodeReaderBytesBuilder;
 
-use self::captures::{Held, Reach};
-use self::node::{Mismatch, Node};
+use self::captures::{CaptureLayout, Extent};
+use self::node::{Node, TypeMismatch};
 #[cfg(test)]
 pub(crate) use self::saved::Frame;
 pub use self::saved::write;
-use self::sink::{Sink, Tally};
+use self::sink::{InputSummary, Sink};
 use self::text::TextReader;
 use super::input_error::{InputError, plain};
 use super::kinds::Kind;
-use super::position::Place;
+use super::position::Position;
 use super::snapshot::{Assumed, NotRead, Reason, Scope, Snapshot, Source};
 
 /// Markers around the container logs that `kubectl cluster-info dump` prints between its lists.
-const LOGS: &str = "==== START logs for container ";
+const LOGS_START: &str = "==== START logs for container ";
 const LOGS_END: &str = "==== END logs for container ";
 
 /// `kubectl cluster-info dump` writes one list of this kind per namespace. `kubectl get` never
@@ -51,21 +51,21 @@ const LOGS_END: &str = "==== END logs for container ";
 const EVENTS: &str = "EventList";
 
 /// The last line of `kubectl cluster-info dump`, which also goes to standard output.
-const DUMPED: &str = "Cluster info dumped to ";
+const DUMP_TRAILER: &str = "Cluster info dumped to ";
 
 /// Hint for syntax errors.
-const CORRECT: &str = "correct this place, or capture the objects again";
+const SYNTAX_HINT: &str = "correct this place, or capture the objects again";
 
 /// Hint for Markdown code fences.
-const FENCE: &str =
+const CODE_FENCE_HINT: &str =
     "``` begins and ends a block of code in a chat or in Markdown: leave these lines out";
 
 /// Hint for objects that the API server would reject.
-const REFUSED: &str =
+const INVALID_OBJECT_HINT: &str =
     "the API server would reject this object too: correct the field or capture the object again";
 
 /// Number of leading bytes used to detect an input's format.
-const BEGINNING: u64 = 1 << 20;
+const SNIFF_BYTES: u64 = 1 << 20;
 
 /// Stack size in bytes for the YAML parser, enough for the maximum nesting depth in a debug build.
 const YAML_STACK: usize = 32 << 20;
@@ -103,46 +103,46 @@ pub fn read(inputs: &[PathBuf], complete: bool) -> Result<Snapshot, InputError> 
 fn read_within(inputs: &[PathBuf], complete: bool, limits: Limits) -> Result<Snapshot, InputError> {
     let mut snapshot = Snapshot { source: Source::Files, complete, ..Snapshot::default() };
     let listings = &mut snapshot.objects;
-    let (mut stated, mut held) = (BTreeSet::new(), Held::default());
+    let (mut stated, mut held) = (BTreeSet::new(), CaptureLayout::default());
     let (mut saved, mut endpoint) = (None, None);
     for input in inputs {
         let mut sink = Sink::new(listings);
         let name = name_of(input);
         if input.as_os_str() == "-" {
             stream(&mut io::stdin().lock(), limits, &mut sink)
-                .map_err(|error| error.of_input(&name))?;
+                .map_err(|error| error.with_input(&name))?;
         } else if input.is_dir() {
             sink.folder = true;
             for file in manifests(input)? {
-                open_among_others(&file, limits, &mut sink)?;
+                read_directory_entry(&file, limits, &mut sink)?;
             }
         } else {
             open(input, limits, &mut sink)?;
         }
-        useful(&sink.tally).map_err(|error| error.of_input(&name))?;
-        endpoint = sink.tally.endpoint.take().or(endpoint);
-        stated.append(&mut sink.tally.stated);
-        held.lists.append(&mut sink.tally.held.lists);
-        held.single.append(&mut sink.tally.held.single);
-        held.events += sink.tally.others.get(EVENTS).copied().unwrap_or_default();
-        let (foreign, frame) = (sink.tally.foreign, sink.tally.saved.take());
+        check_has_objects(&sink.summary).map_err(|error| error.with_input(&name))?;
+        endpoint = sink.summary.endpoint.take().or(endpoint);
+        stated.append(&mut sink.summary.stated);
+        held.lists.append(&mut sink.summary.held.lists);
+        held.single.append(&mut sink.summary.held.single);
+        held.events += sink.summary.others.get(EVENTS).copied().unwrap_or_default();
+        let (foreign, frame) = (sink.summary.foreign, sink.summary.saved.take());
         snapshot.passed_over += foreign;
         if let Some(frame) = frame
             && saved.replace(frame).is_some()
         {
-            return Err(sink::two_snapshots().of_input(&name));
+            return Err(sink::two_snapshots().with_input(&name));
         }
     }
     let names: Vec<String> = inputs.iter().map(|input| name_of(input)).collect();
     if stated.is_empty() && saved.is_none() {
         return Err(InputError::new("no objects: the lists are empty")
-            .of_input(&names.join(", "))
+            .with_input(&names.join(", "))
             .with_hint(capture_hint()));
     }
     snapshot.objects.default_namespace();
     cover_stated(&mut snapshot, &stated, &held);
-    if captures::running(&snapshot.objects) && saved.is_none() {
-        snapshot.assumed.extend(no_budgets(&snapshot, &stated, &held));
+    if captures::has_kubelets(&snapshot.objects) && saved.is_none() {
+        snapshot.assumed.extend(assume_no_other_pdbs(&snapshot, &stated, &held));
     }
     if snapshot.objects.pods.presume_ready() {
         snapshot.assumed.push(Assumed {
@@ -153,17 +153,17 @@ fn read_within(inputs: &[PathBuf], complete: bool, limits: Limits) -> Result<Sna
     }
     let named = match stated.contains(&Kind::Node) || saved.is_some() {
         true => Vec::new(),
-        false => captures::named_by_pods(&snapshot.objects),
+        false => captures::nodes_from_pods(&snapshot.objects),
     };
     if let Some(frame) = saved {
         frame.enter(&mut snapshot);
     }
     snapshot.control_plane_endpoint = endpoint.or(snapshot.control_plane_endpoint);
-    let of_input = |error: InputError| error.of_input(&names.join(", "));
-    contradictions::names(&snapshot.objects).map_err(of_input)?;
+    let of_input = |error: InputError| error.with_input(&names.join(", "));
+    contradictions::check_names(&snapshot.objects).map_err(of_input)?;
     let mut lacking = BTreeSet::new();
     if complete {
-        match contradictions::whole(&snapshot.objects) {
+        match contradictions::missing_kinds(&snapshot.objects) {
             Ok(kinds) => lacking = kinds,
             Err(error) => snapshot.contradiction = Some(of_input(error)),
         }
@@ -178,26 +178,28 @@ fn read_within(inputs: &[PathBuf], complete: bool, limits: Limits) -> Result<Sna
 
 /// Records the coverage of the kinds that appear in the files. One object implies that its whole
 /// kind was captured, unless the capture shows signs of being partial.
-fn cover_stated(snapshot: &mut Snapshot, stated: &BTreeSet<Kind>, held: &Held) {
+fn cover_stated(snapshot: &mut Snapshot, stated: &BTreeSet<Kind>, held: &CaptureLayout) {
     let complete = snapshot.complete;
-    let pods = captures::pods(held, &snapshot.objects, complete);
-    let running = captures::running(&snapshot.objects);
+    let pods = captures::pod_extent(held, &snapshot.objects, complete);
+    let running = captures::has_kubelets(&snapshot.objects);
     for &kind in stated {
         let reach = match kind {
             Kind::Pod => pods.clone(),
-            _ if !kind.info().namespaced || held.single.contains(&kind) || !running => Reach::Whole,
+            _ if !kind.info().namespaced || held.single.contains(&kind) || !running => {
+                Extent::Whole
+            }
             _ => in_single_namespaces(held, kind)
                 .filter(|part| contradictions::owned_elsewhere(&snapshot.objects, kind, part))
-                .map_or(Reach::Whole, Reach::Namespaces),
+                .map_or(Extent::Whole, Extent::Namespaces),
         };
         let scopes = match &reach {
-            Reach::Whole => {
+            Extent::Whole => {
                 snapshot.objects.cover(kind, Scope::Cluster, Ok(()));
                 continue;
             }
-            Reach::Namespaces(part) => part.iter().cloned().map(Scope::Namespace).collect(),
-            Reach::Node(node) => vec![Scope::Node(node.clone())],
-            Reach::Part => Vec::new(),
+            Extent::Namespaces(part) => part.iter().cloned().map(Scope::Namespace).collect(),
+            Extent::Node(node) => vec![Scope::Node(node.clone())],
+            Extent::Part => Vec::new(),
         };
         let (scope, reason) = (Scope::Cluster, reach.reason());
         snapshot.objects.cover(kind, scope.clone(), Err(NotRead { kind, scope, reason }));
@@ -212,14 +214,14 @@ fn cover_stated(snapshot: &mut Snapshot, stated: &BTreeSet<Kind>, held: &Held) {
 fn cover_absent(
     snapshot: &mut Snapshot,
     stated: &BTreeSet<Kind>,
-    held: &Held,
+    held: &CaptureLayout,
     lacking: &BTreeSet<Kind>,
 ) {
     let complete = snapshot.complete;
     // Every cluster has two built-in PriorityClasses (`pkg/apis/scheduling/v1/helpers.go`). If the
     // files have none, assume that RuntimeClasses were not captured either.
     let classes = stated.contains(&Kind::PriorityClass);
-    let running = captures::running(&snapshot.objects);
+    let running = captures::has_kubelets(&snapshot.objects);
     // `--complete` does not override a read failure that a saved snapshot recorded.
     let untried = Kind::ALL.iter().filter(|kind| !snapshot.objects.tried(**kind));
     for kind in untried.copied().collect::<Vec<_>>() {
@@ -230,15 +232,17 @@ fn cover_absent(
             // The API server registers its own APIs as APIServices
             // (`kube-aggregator/pkg/controllers/autoregister`). If none of these kinds is present,
             // they were not captured.
-            _ if CALLS.contains(&kind)
+            _ if CALLOUT_KINDS.contains(&kind)
                 && running
-                && !CALLS.iter().any(|kind| stated.contains(kind)) =>
+                && !CALLOUT_KINDS.iter().any(|kind| stated.contains(kind)) =>
             {
                 Some(Reason::NotWhole)
             }
             _ if lacking.contains(&kind) => Some(Reason::NotWhole),
             _ if !complete || kind.optional() => Some(Reason::NotInFiles),
-            _ if captures::dumped(held) && !captures::dumps(kind) => Some(Reason::NotInFiles),
+            _ if captures::is_cluster_dump(held) && !captures::dump_includes(kind) => {
+                Some(Reason::NotInFiles)
+            }
             _ => None,
         };
         let missing = |reason| NotRead { kind, scope: Scope::Cluster, reason };
@@ -249,13 +253,13 @@ fn cover_absent(
 
 /// Returns the namespaces in which `kind` was captured, if every list of it covers a single
 /// namespace.
-fn in_single_namespaces(held: &Held, kind: Kind) -> Option<Vec<String>> {
+fn in_single_namespaces(held: &CaptureLayout, kind: Kind) -> Option<Vec<String>> {
     let those = held.lists.iter().filter(|list| list.kinds.contains(&kind));
     those.map(|list| list.namespace.clone()).collect()
 }
 
 /// Kinds that make the API server call other services.
-const CALLS: [Kind; 4] = [
+const CALLOUT_KINDS: [Kind; 4] = [
     Kind::MutatingWebhookConfiguration,
     Kind::ValidatingWebhookConfiguration,
     Kind::ApiService,
@@ -279,7 +283,11 @@ const GET_ALL: [Kind; 10] = [
 /// Returns the assumption that no other PDBs exist, if the files may have missed some. That is the
 /// case if PDBs come from a single namespace, or if the files look like the output of `kubectl get
 /// all`, which omits them.
-fn no_budgets(snapshot: &Snapshot, stated: &BTreeSet<Kind>, held: &Held) -> Option<Assumed> {
+fn assume_no_other_pdbs(
+    snapshot: &Snapshot,
+    stated: &BTreeSet<Kind>,
+    held: &CaptureLayout,
+) -> Option<Assumed> {
     let assumed = |what: &str, why: &str| Assumed {
         what: what.to_owned(),
         why: why.to_owned(),
@@ -318,7 +326,7 @@ fn manifests(directory: &Path) -> Result<Vec<PathBuf>, InputError> {
     let mut found = Vec::new();
     let mut pending = vec![directory.to_owned()];
     while let Some(directory) = pending.pop() {
-        let failed = |error: &io::Error| io_error(error).of_input(&name_of(&directory));
+        let failed = |error: &io::Error| io_error(error).with_input(&name_of(&directory));
         for entry in fs::read_dir(&directory).map_err(|error| failed(&error))? {
             let entry = entry.map_err(|error| failed(&error))?;
             let path = entry.path();
@@ -334,7 +342,7 @@ fn manifests(directory: &Path) -> Result<Vec<PathBuf>, InputError> {
     }
     if found.is_empty() {
         return Err(InputError::new("a directory without manifests")
-            .of_input(&name_of(directory))
+            .with_input(&name_of(directory))
             .with_hint(
                 "manifests are files that end in .yaml, .yml or .json, here or in \
                 directories below",
@@ -348,15 +356,19 @@ fn open(path: &Path, limits: Limits, sink: &mut Sink<'_>) -> Result<(), InputErr
     File::open(path)
         .map_err(|error| io_error(&error))
         .and_then(|mut file| stream(&mut file, limits, sink))
-        .map_err(|error| error.of_input(&name_of(path)))
+        .map_err(|error| error.with_input(&name_of(path)))
 }
 
 /// Reads a file found in a directory. Directories may also hold logs, metrics or settings, so a
 /// file that fails to parse is skipped if it has no relevant objects.
-fn open_among_others(path: &Path, limits: Limits, sink: &mut Sink<'_>) -> Result<(), InputError> {
+fn read_directory_entry(
+    path: &Path,
+    limits: Limits,
+    sink: &mut Sink<'_>,
+) -> Result<(), InputError> {
     match open(path, limits, sink) {
-        Err(_) if foreign(path) => {
-            sink.tally.foreign += 1;
+        Err(_) if is_unrelated_file(path) => {
+            sink.summary.foreign += 1;
             Ok(())
         }
         outcome => outcome,
@@ -368,17 +380,17 @@ fn open_among_others(path: &Path, limits: Limits, sink: &mut Sink<'_>) -> Result
 /// Every object has an `apiVersion`, or a `selfLink` in old dumps, so a file with neither has no
 /// objects. A file with only unsupported kinds is skipped too: redaction tools can leave duplicate
 /// keys in custom resources.
-fn foreign(path: &Path) -> bool {
+fn is_unrelated_file(path: &Path) -> bool {
     let mut beginning = Vec::new();
-    let read = File::open(path).and_then(|file| file.take(BEGINNING).read_to_end(&mut beginning));
+    let read = File::open(path).and_then(|file| file.take(SNIFF_BYTES).read_to_end(&mut beginning));
     let text = String::from_utf8_lossy(&beginning);
     let speaks = ["apiVersion", "selfLink"].iter().any(|field| text.contains(field));
-    let whole = (beginning.len() as u64) < BEGINNING;
-    read.is_ok() && (!speaks || whole && others_alone(&text))
+    let whole = (beginning.len() as u64) < SNIFF_BYTES;
+    read.is_ok() && (!speaks || whole && has_only_unsupported_kinds(&text))
 }
 
 /// Returns whether YAML text has only kinds that no rule reads, at the top level or in a list.
-fn others_alone(text: &str) -> bool {
+fn has_only_unsupported_kinds(text: &str) -> bool {
     let kinds = text.lines().filter_map(|line| {
         let line = line.strip_prefix("- ").or(line.strip_prefix("  ")).unwrap_or(line);
         line.strip_prefix("kind: ")
@@ -392,7 +404,7 @@ fn others_alone(text: &str) -> bool {
 /// Reads one input to its end. The first significant character selects the JSON or YAML reader.
 fn stream(reader: &mut dyn Read, limits: Limits, sink: &mut Sink<'_>) -> Result<(), InputError> {
     let mut beginning = Vec::new();
-    Read::take(&mut *reader, BEGINNING)
+    Read::take(&mut *reader, SNIFF_BYTES)
         .read_to_end(&mut beginning)
         .map_err(|error| io_error(&error))?;
     if let Some(encoding) = encoding::utf16(&beginning) {
@@ -403,27 +415,27 @@ fn stream(reader: &mut dyn Read, limits: Limits, sink: &mut Sink<'_>) -> Result<
     if beginning.starts_with(b"\xef\xbb\xbf") {
         beginning.drain(..3);
     }
-    let whole = (beginning.len() as u64) < BEGINNING - 3;
-    if !matches!(first(&beginning), Some(b'{' | b'[')) {
-        return text(beginning, reader, limits, sink);
+    let whole = (beginning.len() as u64) < SNIFF_BYTES - 3;
+    if !matches!(first_significant_byte(&beginning), Some(b'{' | b'[')) {
+        return read_yaml(beginning, reader, limits, sink);
     }
     match json::read(TextReader::new(beginning.clone(), &mut *reader), limits, sink) {
         // Text that starts with a brace may also be flow-style YAML, or JSON documents separated by
         // `---`.
-        Err(error) if whole => text(beginning, io::empty(), limits, sink).map_err(|_| error),
+        Err(error) if whole => read_yaml(beginning, io::empty(), limits, sink).map_err(|_| error),
         outcome => outcome,
     }
 }
 
 /// Returns the first byte that is not whitespace or part of a comment line. People often add a
 /// comment above a dump.
-fn first(text: &[u8]) -> Option<u8> {
+fn first_significant_byte(text: &[u8]) -> Option<u8> {
     let mut lines = text.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii_start);
     lines.find_map(|line| line.first().copied().filter(|byte| !matches!(byte, b'#' | b'/')))
 }
 
 /// Reads the rest of an input into memory and parses it as YAML.
-fn text(
+fn read_yaml(
     mut bytes: Vec<u8>,
     reader: impl Read,
     limits: Limits,
@@ -432,17 +444,18 @@ fn text(
     let left = (limits.yaml + 1).saturating_sub(bytes.len() as u64);
     reader.take(left).read_to_end(&mut bytes).map_err(|error| io_error(&error))?;
     if bytes.len() as u64 > limits.yaml {
-        return Err(over("YAML input", limits.yaml).with_hint(format!(
+        return Err(limit_exceeded("YAML input", limits.yaml).with_hint(format!(
             "capture it as JSON, which may have {}: `kubectl get … -o json`",
             size(limits.json)
         )));
     }
     // Reject NUL bytes, because a parser may treat one as the end and silently drop the rest.
     let end = bytes.iter().position(|&byte| byte == 0).unwrap_or(bytes.len());
-    let text = std::str::from_utf8(&bytes)
-        .map_err(|error| encoding::unknown(&bytes, error.valid_up_to().min(end), Place::START))?;
+    let text = std::str::from_utf8(&bytes).map_err(|error| {
+        encoding::unknown(&bytes, error.valid_up_to().min(end), Position::START)
+    })?;
     if end < text.len() {
-        return Err(encoding::unknown(&bytes, end, Place::START));
+        return Err(encoding::unknown(&bytes, end, Position::START));
     }
     // The parser recurses with large frames, and the default stack is only 1 MiB on some systems.
     std::thread::scope(|scope| {
@@ -457,7 +470,7 @@ fn text(
 }
 
 /// Builds the error for an exceeded size limit.
-fn over(what: &str, limit: u64) -> InputError {
+fn limit_exceeded(what: &str, limit: u64) -> InputError {
     InputError::new(format!("over the limit of {} for one {what}", size(limit)))
 }
 
@@ -475,7 +488,7 @@ fn io_error(error: &io::Error) -> InputError {
 
 /// Builds the error for a field of the wrong type. `kind` names the object if it has no `kind`
 /// field, as in a typed list.
-fn wrong_type(object: &Node, kind: Option<Kind>, mismatch: &Mismatch) -> InputError {
+fn wrong_type(object: &Node, kind: Option<Kind>, mismatch: &TypeMismatch) -> InputError {
     let metadata = object.get("metadata");
     let part = |name| plain(metadata.map_or("", |metadata| metadata.text(name)));
     let (namespace, name) = (part("namespace"), part("name"));
@@ -495,30 +508,30 @@ fn wrong_type(object: &Node, kind: Option<Kind>, mismatch: &Mismatch) -> InputEr
     let hint = if mismatch.wants_text() {
         "text that looks like a number, true or false needs quotes"
     } else {
-        REFUSED
+        INVALID_OBJECT_HINT
     };
     InputError::new(format!("{what}: {mismatch}")).with_hint(hint)
 }
 
 /// Fails if an input was empty or had only unsupported kinds.
-fn useful(tally: &Tally) -> Result<(), InputError> {
-    if tally.documents == 0 {
+fn check_has_objects(summary: &InputSummary) -> Result<(), InputError> {
+    if summary.documents == 0 {
         return Err(
             InputError::new("nothing in it").with_hint("did the command that wrote it fail?")
         );
     }
-    if tally.known == 0
-        && tally.stated.is_empty()
-        && tally.saved.is_none()
-        && !tally.others.is_empty()
+    if summary.known == 0
+        && summary.stated.is_empty()
+        && summary.saved.is_none()
+        && !summary.others.is_empty()
     {
-        let kinds: Vec<String> = tally
+        let kinds: Vec<String> = summary
             .others
             .iter()
             .take(8)
             .map(|(kind, count)| format!("{} ({count})", plain(kind)))
             .collect();
-        let more = if tally.others.len() > kinds.len() { ", …" } else { "" };
+        let more = if summary.others.len() > kinds.len() { ", …" } else { "" };
         return Err(InputError::new(format!(
             "unknown kind: it holds only {}{more}",
             kinds.join(", ")

@@ -219,7 +219,7 @@ pub(super) enum Step {
 
 /// The error for a field with the wrong type.
 #[derive(Debug)]
-pub(super) struct Mismatch {
+pub(super) struct TypeMismatch {
     /// The path to the field, innermost segment first.
     pub(super) steps: Vec<Step>,
     /// Line and column, as in [`Node`].
@@ -228,7 +228,7 @@ pub(super) struct Mismatch {
     found: Option<String>,
 }
 
-impl Mismatch {
+impl TypeMismatch {
     /// Returns whether a string was expected and another scalar was found, which quoting would fix.
     pub(super) fn wants_text(&self) -> bool {
         self.expected == "text"
@@ -250,7 +250,7 @@ impl Mismatch {
     }
 }
 
-impl fmt::Display for Mismatch {
+impl fmt::Display for TypeMismatch {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut first = true;
         for step in self.steps.iter().rev() {
@@ -279,9 +279,9 @@ impl fmt::Display for Mismatch {
     }
 }
 
-impl std::error::Error for Mismatch {}
+impl std::error::Error for TypeMismatch {}
 
-impl de::Error for Mismatch {
+impl de::Error for TypeMismatch {
     fn custom<T: fmt::Display>(message: T) -> Self {
         Self { steps: Vec::new(), place: (0, 0), expected: message.to_string(), found: None }
     }
@@ -306,9 +306,9 @@ impl de::Error for Mismatch {
 }
 
 impl<'de> Deserializer<'de> for &'de Node {
-    type Error = Mismatch;
+    type Error = TypeMismatch;
 
-    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Mismatch> {
+    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, TypeMismatch> {
         match &self.data {
             Data::Null => visitor.visit_unit(),
             Data::Bool(value) => visitor.visit_bool(*value),
@@ -324,10 +324,10 @@ impl<'de> Deserializer<'de> for &'de Node {
                 visitor.visit_map(Fields { fields: fields.iter(), value: None })
             }
         }
-        .map_err(|error: Mismatch| error.about(self))
+        .map_err(|error: TypeMismatch| error.about(self))
     }
 
-    fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Mismatch> {
+    fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, TypeMismatch> {
         match self.data {
             Data::Null => visitor.visit_none(),
             _ => visitor.visit_some(self),
@@ -338,14 +338,14 @@ impl<'de> Deserializer<'de> for &'de Node {
         self,
         _: &'static str,
         visitor: V,
-    ) -> Result<V::Value, Mismatch> {
+    ) -> Result<V::Value, TypeMismatch> {
         visitor.visit_newtype_struct(self)
     }
 
-    fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Mismatch> {
+    fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, TypeMismatch> {
         match self.data {
             Data::Object(_) => self.deserialize_any(visitor),
-            _ => Err(<Mismatch as de::Error>::custom("an object").about(self)),
+            _ => Err(<TypeMismatch as de::Error>::custom("an object").about(self)),
         }
     }
 
@@ -354,7 +354,7 @@ impl<'de> Deserializer<'de> for &'de Node {
         _: &'static str,
         _: &'static [&'static str],
         visitor: V,
-    ) -> Result<V::Value, Mismatch> {
+    ) -> Result<V::Value, TypeMismatch> {
         self.deserialize_map(visitor)
     }
 
@@ -363,12 +363,12 @@ impl<'de> Deserializer<'de> for &'de Node {
         _: &'static str,
         _: &'static [&'static str],
         visitor: V,
-    ) -> Result<V::Value, Mismatch> {
+    ) -> Result<V::Value, TypeMismatch> {
         match &self.data {
             Data::Text(text) => visitor.visit_enum(text.as_str().into_deserializer()),
             _ => Err(de::Error::invalid_type(self.unexpected(), &"text")),
         }
-        .map_err(|error: Mismatch| error.about(self))
+        .map_err(|error: TypeMismatch| error.about(self))
     }
 
     forward_to_deserialize_any! {
@@ -383,12 +383,12 @@ struct Items<'de> {
 }
 
 impl<'de> SeqAccess<'de> for Items<'de> {
-    type Error = Mismatch;
+    type Error = TypeMismatch;
 
     fn next_element_seed<T: DeserializeSeed<'de>>(
         &mut self,
         seed: T,
-    ) -> Result<Option<T::Value>, Mismatch> {
+    ) -> Result<Option<T::Value>, TypeMismatch> {
         let Some(node) = self.items.next() else { return Ok(None) };
         let index = self.index;
         self.index += 1;
@@ -404,17 +404,20 @@ struct Fields<'de> {
 }
 
 impl<'de> MapAccess<'de> for Fields<'de> {
-    type Error = Mismatch;
+    type Error = TypeMismatch;
 
     fn next_key_seed<K: DeserializeSeed<'de>>(
         &mut self,
         seed: K,
-    ) -> Result<Option<K::Value>, Mismatch> {
+    ) -> Result<Option<K::Value>, TypeMismatch> {
         self.value = self.fields.next();
         self.value.map(|(key, _)| seed.deserialize(key.as_str().into_deserializer())).transpose()
     }
 
-    fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, Mismatch> {
+    fn next_value_seed<V: DeserializeSeed<'de>>(
+        &mut self,
+        seed: V,
+    ) -> Result<V::Value, TypeMismatch> {
         let Some((key, node)) = self.value.take() else {
             return Err(de::Error::custom("a field's name before its value"));
         };

@@ -7,7 +7,7 @@ use std::fmt;
 use serde::de::{DeserializeOwned, IgnoredAny, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer as _};
 
-use super::captures::{Held, Listed};
+use super::captures::{CaptureLayout, ListSummary};
 use super::saved;
 use crate::cluster::input_error::{InputError, plain};
 use crate::cluster::kinds::Kind;
@@ -15,11 +15,11 @@ use crate::cluster::kubeadm::ConfigMap;
 use crate::cluster::listings::Listings;
 
 /// Hint for a document that is not a Kubernetes object.
-pub(super) const EVERY_DOCUMENT: &str =
+pub(super) const MISSING_KIND_HINT: &str =
     "every document needs apiVersion and kind, as `kubectl get … -o yaml` prints them";
 
 /// Maximum depth of nested lists. Real captures stay far below it.
-const NESTED_LISTS: u32 = 8;
+const MAX_LIST_DEPTH: u32 = 8;
 
 /// An object's `apiVersion` and `kind`. A `null` value counts as absent.
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -89,7 +89,7 @@ struct ListMeta {
 
 impl ListMeta {
     /// Returns the name of the field that marks this list as one page of a longer list, if any.
-    fn goes_on(&self) -> Option<&'static str> {
+    fn pagination_field(&self) -> Option<&'static str> {
         let next = self.next.as_ref().is_some_and(|next| !next.is_empty());
         next.then_some("continue").or((self.remaining > Some(0)).then_some("remainingItemCount"))
     }
@@ -149,12 +149,12 @@ pub(super) trait Item: Sized {
     fn list(self, sink: &mut Sink<'_>) -> Result<(), InputError>;
 
     /// Attaches the object's position to an error.
-    fn blame(&self, error: InputError) -> InputError;
+    fn with_position(&self, error: InputError) -> InputError;
 }
 
 /// What is known about the list that contains an item.
 #[derive(Clone, Debug)]
-pub(super) enum Around {
+pub(super) enum ListContext {
     /// No list, or a generic list whose items have their own `kind`.
     Nothing,
     /// A typed list such as `PodList`, whose items may omit `kind`.
@@ -163,7 +163,7 @@ pub(super) enum Around {
     Unknown,
 }
 
-impl Around {
+impl ListContext {
     /// Derives the context for a list's items from the part of its header read so far.
     pub(super) fn of(head: &Head) -> Self {
         match head.kind().strip_suffix("List") {
@@ -194,7 +194,7 @@ fn classify(head: &Head) -> Result<Class, InputError> {
         _ => None,
     };
     if let Some(what) = what {
-        return Err(InputError::new(what).with_hint(EVERY_DOCUMENT));
+        return Err(InputError::new(what).with_hint(MISSING_KIND_HINT));
     }
     if kind == "Status" && api_version == "v1" {
         return Err(InputError::new("an API server's error (kind Status) in place of objects")
@@ -237,7 +237,7 @@ fn old_dump() -> InputError {
 
 /// A summary of the contents of one input.
 #[derive(Debug, Default)]
-pub(super) struct Tally {
+pub(super) struct InputSummary {
     /// Number of non-empty documents.
     pub(super) documents: u32,
     /// Number of objects of supported kinds.
@@ -247,7 +247,7 @@ pub(super) struct Tally {
     /// Kinds that appeared as an object or as a typed list, even an empty one.
     pub(super) stated: BTreeSet<Kind>,
     /// How the objects were grouped into lists.
-    pub(super) held: Held,
+    pub(super) held: CaptureLayout,
     /// Number of skipped documents and files in a directory.
     pub(super) foreign: usize,
     /// The header of a saved snapshot.
@@ -259,7 +259,7 @@ pub(super) struct Tally {
 /// Receives the documents of one input.
 pub(super) struct Sink<'a> {
     pub(super) listings: &'a mut Listings,
-    pub(super) tally: Tally,
+    pub(super) summary: InputSummary,
     /// Whether the input is a directory, which may contain unrelated files.
     pub(super) folder: bool,
     nesting: u32,
@@ -276,7 +276,7 @@ pub(super) struct Sink<'a> {
 impl<'a> Sink<'a> {
     pub(super) fn new(listings: &'a mut Listings) -> Self {
         Self {
-            tally: Tally::default(),
+            summary: InputSummary::default(),
             folder: false,
             nesting: 0,
             passed_over: false,
@@ -298,7 +298,7 @@ impl<'a> Sink<'a> {
         if self.nesting == 0 {
             self.typed = None;
         }
-        self.whole(document, items)?;
+        self.load_document(document, items)?;
         if self.nesting == 0 {
             self.end_of_document(list);
         }
@@ -308,17 +308,17 @@ impl<'a> Sink<'a> {
     /// Records the summary of the document that just ended.
     pub(super) fn end_of_document(&mut self, list: bool) {
         let kinds = std::mem::take(&mut self.loaded);
-        self.tally.foreign += usize::from(std::mem::take(&mut self.passed_over));
-        self.tally.stated.extend(&kinds);
+        self.summary.foreign += usize::from(std::mem::take(&mut self.passed_over));
+        self.summary.stated.extend(&kinds);
         let (namespace, node) = (self.only_namespace(&kinds), self.only_node());
         for kind in &kinds {
             self.before.insert(*kind, self.listings.count(*kind));
         }
         let typed = self.typed.take();
         if list {
-            self.tally.held.lists.push(Listed { typed, kinds, namespace, node });
+            self.summary.held.lists.push(ListSummary { typed, kinds, namespace, node });
         } else {
-            self.tally.held.single.extend(kinds);
+            self.summary.held.single.extend(kinds);
         }
     }
 
@@ -338,42 +338,48 @@ impl<'a> Sink<'a> {
         metas.all(|meta| meta.namespace == *first).then(|| first.to_string())
     }
 
-    fn whole<I: Item>(&mut self, document: I, items: Option<Vec<I>>) -> Result<(), InputError> {
+    fn load_document<I: Item>(
+        &mut self,
+        document: I,
+        items: Option<Vec<I>>,
+    ) -> Result<(), InputError> {
         let head: Head = document.part()?;
         let old: OldDump = if head.is_empty() { document.part()? } else { OldDump::default() };
         if old.self_link.is_some() && old.items.is_some() {
-            return Err(document.blame(old_dump()));
+            return Err(document.with_position(old_dump()));
         }
         let says_its_kind = !head.kind().is_empty() && !head.api_version().is_empty();
         // Skip unrelated documents in a directory. One that already yielded objects is a truncated
         // list, and fails below.
         if self.folder && !says_its_kind && self.loaded.is_empty() {
-            self.tally.foreign += 1;
+            self.summary.foreign += 1;
             return Ok(());
         }
         if items.is_some() && head.kind().is_empty() {
             let error = InputError::new(
                 "a list that does not say its kind, which kubectl writes after the items",
             );
-            return Err(document.blame(error.with_hint("the input is cut: capture it again")));
+            return Err(
+                document.with_position(error.with_hint("the input is cut: capture it again"))
+            );
         }
-        match classify(&head).map_err(|error| document.blame(error))? {
+        match classify(&head).map_err(|error| document.with_position(error))? {
             Class::Known(kind) => {
-                self.tally.known += 1;
+                self.summary.known += 1;
                 self.loaded.insert(kind);
                 document.load(kind, self.listings)
             }
             Class::Snapshot => {
                 let frame: saved::Frame = document.part()?;
-                frame.known().map_err(|error| document.blame(error))?;
-                if self.tally.saved.is_some() {
-                    return Err(document.blame(two_snapshots()));
+                frame.known().map_err(|error| document.with_position(error))?;
+                if self.summary.saved.is_some() {
+                    return Err(document.with_position(two_snapshots()));
                 }
-                self.tally.saved = Some(frame);
+                self.summary.saved = Some(frame);
                 items
                     .into_iter()
                     .flatten()
-                    .try_for_each(|item| self.item(item, &Around::Nothing).map(|_| ()))?;
+                    .try_for_each(|item| self.item(item, &ListContext::Nothing).map(|_| ()))?;
                 self.loaded.clear();
                 Ok(())
             }
@@ -383,31 +389,32 @@ impl<'a> Sink<'a> {
             }
             Class::List(kind) => {
                 let frame: ListFrame = document.part()?;
-                if let Some(field) = frame.metadata.and_then(|metadata| metadata.goes_on()) {
+                if let Some(field) = frame.metadata.and_then(|metadata| metadata.pagination_field())
+                {
                     let error = InputError::new(format!(
                         "this {} is one page of a longer list (metadata.{field} is set)",
                         plain(head.kind())
                     ));
-                    return Err(
-                        document.blame(error.with_hint("capture the whole list, without a limit"))
-                    );
+                    return Err(document.with_position(
+                        error.with_hint("capture the whole list, without a limit"),
+                    ));
                 }
                 // The JSON scanner misses an `items` key that is written with escapes. Fail instead
                 // of silently dropping those items.
                 if frame.items.is_some_and(|items| !items.is_empty()) {
-                    return Err(document.blame(
+                    return Err(document.with_position(
                         InputError::new("a list whose items were not found")
                             .with_hint("write `items` without escapes, and once"),
                     ));
                 }
                 if let (Some(kind), Some(_)) = (kind, &items) {
-                    self.tally.stated.insert(kind);
+                    self.summary.stated.insert(kind);
                     if self.nesting == 0 {
                         self.typed = Some(kind);
                     }
                 }
-                let around = match Around::of(&head) {
-                    Around::Unknown => Around::Nothing,
+                let around = match ListContext::of(&head) {
+                    ListContext::Unknown => ListContext::Nothing,
                     around => around,
                 };
                 items
@@ -424,9 +431,9 @@ impl<'a> Sink<'a> {
             && let Ok(config) = object.part::<ConfigMap>()
             && let Some(endpoint) = config.endpoint()
         {
-            self.tally.endpoint = Some(endpoint);
+            self.summary.endpoint = Some(endpoint);
         }
-        *self.tally.others.entry(head.kind().to_owned()).or_default() += 1;
+        *self.summary.others.entry(head.kind().to_owned()).or_default() += 1;
     }
 
     /// Fast path: loads the list item at the start of JSON `text` in one pass, and returns its
@@ -435,16 +442,16 @@ impl<'a> Sink<'a> {
     /// Returns `None` if the item is incomplete or invalid, or if neither its first two fields nor
     /// its list give a supported kind. Output of kubectl and the API server always meets the last
     /// condition.
-    pub(super) fn first(&mut self, text: &str, around: &Around) -> Option<usize> {
+    pub(super) fn first(&mut self, text: &str, around: &ListContext) -> Option<usize> {
         let mut head = Head::leading(text);
-        if let Around::Typed(typed) = around
+        if let ListContext::Typed(typed) = around
             && head.is_empty()
         {
             head = typed.clone();
         }
         let Ok(Class::Known(kind)) = classify(&head) else { return None };
         let length = self.listings.insert_first(kind, text).ok()??;
-        self.tally.known += 1;
+        self.summary.known += 1;
         self.loaded.insert(kind);
         Some(length)
     }
@@ -453,14 +460,14 @@ impl<'a> Sink<'a> {
     pub(super) fn item<I: Item>(
         &mut self,
         item: I,
-        around: &Around,
+        around: &ListContext,
     ) -> Result<Option<I>, InputError> {
         let mut head: Head = item.part()?;
         if head.is_empty() {
             match around {
-                Around::Unknown => return Ok(Some(item)),
-                Around::Typed(typed) => head = typed.clone(),
-                Around::Nothing => head = item.part::<Shape>().unwrap_or_default().head(),
+                ListContext::Unknown => return Ok(Some(item)),
+                ListContext::Typed(typed) => head = typed.clone(),
+                ListContext::Nothing => head = item.part::<Shape>().unwrap_or_default().head(),
             }
         }
         let class = match classify(&head) {
@@ -469,19 +476,21 @@ impl<'a> Sink<'a> {
                 self.passed_over = true;
                 return Ok(None);
             }
-            class => class.map_err(|error| item.blame(error))?,
+            class => class.map_err(|error| item.with_position(error))?,
         };
         match class {
             Class::Known(kind) => {
-                self.tally.known += 1;
+                self.summary.known += 1;
                 self.loaded.insert(kind);
                 item.load(kind, self.listings)?;
             }
             Class::Other => self.other(&head, &item),
-            Class::Snapshot => return Err(item.blame(InputError::new("a snapshot within a list"))),
-            Class::List(_) if self.nesting == NESTED_LISTS => {
-                return Err(item.blame(InputError::new(format!(
-                    "lists nested more than {NESTED_LISTS} deep"
+            Class::Snapshot => {
+                return Err(item.with_position(InputError::new("a snapshot within a list")));
+            }
+            Class::List(_) if self.nesting == MAX_LIST_DEPTH => {
+                return Err(item.with_position(InputError::new(format!(
+                    "lists nested more than {MAX_LIST_DEPTH} deep"
                 ))));
             }
             Class::List(_) => {

@@ -19,7 +19,7 @@ fn load_within(content: impl AsRef<[u8]>, limits: Limits) -> Result<Snapshot, In
     let directory = TempDir::new().unwrap();
     let path = directory.path().join("in.yaml");
     fs::write(&path, content).unwrap();
-    read_within(&[path], false, limits).map_err(|error| error.of_input("in.yaml"))
+    read_within(&[path], false, limits).map_err(|error| error.with_input("in.yaml"))
 }
 
 /// Reads `content` with `--complete`.

@@ -4,10 +4,10 @@ use std::io::Read;
 
 use super::encoding;
 use crate::cluster::input_error::InputError;
-use crate::cluster::position::Place;
+use crate::cluster::position::Position;
 
 /// Number of bytes per read.
-const PIECE: u64 = 1 << 20;
+const CHUNK_BYTES: u64 = 1 << 20;
 
 /// Reads text in chunks and validates it once, so that callers can work with `&str`.
 pub(super) struct TextReader<R> {
@@ -34,13 +34,13 @@ impl<R: Read> TextReader<R> {
 
     /// Returns the unconsumed text, and refills the buffer if needed. The result is empty only at
     /// the end of the input. `place` is the current position, for errors.
-    pub(super) fn fill(&mut self, place: Place) -> Result<&str, InputError> {
+    pub(super) fn fill(&mut self, place: Position) -> Result<&str, InputError> {
         if self.taken >= self.text.len() {
             let mut bytes = std::mem::take(&mut self.text).into_bytes();
             bytes.clear();
             bytes.append(&mut self.rest);
             self.taken = 0;
-            let read = self.reader.by_ref().take(PIECE).read_to_end(&mut bytes);
+            let read = self.reader.by_ref().take(CHUNK_BYTES).read_to_end(&mut bytes);
             read.map_err(|error| super::io_error(&error).at(place))?;
             if self.lenient {
                 blank(&mut bytes);

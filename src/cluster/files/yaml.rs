@@ -11,32 +11,32 @@ use serde_saphyr::budget::BudgetBreach;
 use serde_saphyr::options::NonFiniteFloatPolicy;
 use serde_saphyr::{Error, Options};
 
-use super::node::{Data, Mismatch, Node};
-use super::sink::{Around, EVERY_DOCUMENT, Head, Item, Sink};
-use super::{DUMPED, FENCE, LOGS, LOGS_END};
+use super::node::{Data, Node, TypeMismatch};
+use super::sink::{Head, Item, ListContext, MISSING_KIND_HINT, Sink};
+use super::{CODE_FENCE_HINT, DUMP_TRAILER, LOGS_END, LOGS_START};
 use crate::cluster::input_error::{InputError, plain};
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
-use crate::cluster::position::Place;
+use crate::cluster::position::Position;
 
 /// Maximum nesting depth. It equals serde_json's limit, and is well above what Kubernetes types
 /// need.
-const DEPTH: usize = 128;
+const MAX_DEPTH: usize = 128;
 
 /// Maximum number of events that aliases may expand to in one document. Handwritten anchors stay
 /// far below it, while a "billion laughs" input fails quickly.
-const REPLAYED: usize = 200_000;
+const MAX_ALIAS_EVENTS: usize = 200_000;
 
 /// The no-break space, which YAML does not treat as whitespace.
 const NO_BREAK: char = '\u{a0}';
 
 /// Feeds all documents in `text` to the sink.
 pub(super) fn read(text: &str, sink: &mut Sink<'_>) -> Result<(), InputError> {
-    let documents = documents(text);
+    let documents = split_documents(text);
     let mut line = (0_u32, 0);
     for (index, range) in documents.iter().enumerate() {
         line = (line.0 + newlines(&text[line.1..range.start]), range.start);
-        let start = Place { line: 1 + line.0, column: 1 };
+        let start = Position { line: 1 + line.0, column: 1 };
         let number = (documents.len() > 1).then(|| u32::try_from(index + 1).unwrap_or(u32::MAX));
         document(&text[range.clone()], start, sink).map_err(|mut error| {
             error.document = number;
@@ -55,7 +55,7 @@ fn newlines(text: &str) -> u32 {
 /// Scanning lines is enough, because a marker at the start of a line counts even inside quoted and
 /// block scalars (YAML 1.2, 9.1.2). A second top-level `apiVersion` also starts a document, because
 /// kubectl prints no marker and people append its output to one file.
-fn documents(text: &str) -> Vec<Range<usize>> {
+fn split_documents(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let (mut start, mut offset) = (0, 0);
     let (mut marked, mut content) = (false, false);
@@ -74,8 +74,8 @@ fn documents(text: &str) -> Vec<Range<usize>> {
             bare.strip_prefix(marker)
                 .filter(|rest| rest.is_empty() || rest.starts_with([' ', '\t']))
         };
-        logs = bare.starts_with(LOGS);
-        if bare.starts_with(DUMPED) {
+        logs = bare.starts_with(LOGS_START);
+        if bare.starts_with(DUMP_TRAILER) {
             if content {
                 found.push(start..offset);
             }
@@ -117,15 +117,15 @@ fn documents(text: &str) -> Vec<Range<usize>> {
 fn options() -> Options {
     serde_saphyr::options! {
         budget: serde_saphyr::budget! {
-            max_depth: DEPTH,
-            flow_nesting_limit: DEPTH,
+            max_depth: MAX_DEPTH,
+            flow_nesting_limit: MAX_DEPTH,
             // The input size limit already bounds these. Only aliases can amplify the input.
             max_events: usize::MAX,
             max_nodes: usize::MAX,
             max_total_scalar_bytes: usize::MAX,
             enforce_alias_anchor_ratio: false,
         },
-        alias_limits: serde_saphyr::alias_limits! { max_total_replayed_events: REPLAYED },
+        alias_limits: serde_saphyr::alias_limits! { max_total_replayed_events: MAX_ALIAS_EVENTS },
         emit_comments: false,
         strict_booleans: true,
         non_finite_float_policy: NonFiniteFloatPolicy::PassThrough,
@@ -135,11 +135,11 @@ fn options() -> Options {
 
 /// Reads one document. If it fails and has misplaced no-break spaces, reports those instead,
 /// because they cause misleading errors and unrecognized keys.
-fn document(text: &str, start: Place, sink: &mut Sink<'_>) -> Result<(), InputError> {
+fn document(text: &str, start: Position, sink: &mut Sink<'_>) -> Result<(), InputError> {
     parse(text, start, sink).map_err(|error| no_break(text, start).unwrap_or(error))
 }
 
-fn parse(text: &str, start: Place, sink: &mut Sink<'_>) -> Result<(), InputError> {
+fn parse(text: &str, start: Position, sink: &mut Sink<'_>) -> Result<(), InputError> {
     let mut failed = None;
     let seed = Document { text, start, sink, failed: &mut failed, spaces: text.contains(NO_BREAK) };
     let parsed =
@@ -152,14 +152,14 @@ fn parse(text: &str, start: Place, sink: &mut Sink<'_>) -> Result<(), InputError
         (None, Ok(parsed)) => parsed,
     };
     let Some((fields, items)) = items else { return Ok(()) };
-    sink.tally.documents += 1;
+    sink.summary.documents += 1;
     let line = 1 + text.lines().take_while(|line| is_empty(line)).count() as u64;
     let whole = Located { node: Node { line, column: 1, data: Data::Object(fields) }, text, start };
     sink.document(whole, items)
 }
 
 /// Converts a parser error into an input error. Rewords messages that would mention parser options.
-fn syntax(error: &serde_saphyr::Error, text: &str, start: Place) -> InputError {
+fn syntax(error: &serde_saphyr::Error, text: &str, start: Position) -> InputError {
     let mut cause = error.without_snippet();
     while let Error::AliasError { error, .. } = cause {
         cause = error;
@@ -172,10 +172,11 @@ fn syntax(error: &serde_saphyr::Error, text: &str, start: Place) -> InputError {
                 (_, Some(text)) => format!("the text {}", plain(text)),
                 (other, None) => plain(other),
             };
-            InputError::new(format!("expected {expected}, found {found}")).with_hint(EVERY_DOCUMENT)
+            InputError::new(format!("expected {expected}, found {found}"))
+                .with_hint(MISSING_KIND_HINT)
         }
         Error::Budget { breach: BudgetBreach::Depth { .. }, .. } => {
-            InputError::new(format!("nested more than {DEPTH} deep"))
+            InputError::new(format!("nested more than {MAX_DEPTH} deep"))
         }
         Error::Budget { .. }
         | Error::AliasReplayLimitExceeded { .. }
@@ -199,26 +200,26 @@ fn syntax(error: &serde_saphyr::Error, text: &str, start: Place) -> InputError {
         .map_or(start, |location| start.plus(location.line(), location.column()));
     // The cause may be on the reported line or on an adjacent one.
     let lines = text.lines().skip((place.line - start.line).saturating_sub(1) as usize).take(3);
-    let wrong = match lines.filter_map(foreign).next() {
+    let wrong = match lines.filter_map(paste_artifact_hint).next() {
         Some(hint) => wrong.with_hint(hint),
         None if matches!(cause, Error::DuplicateMappingKey { .. }) && place.column == 1 => {
             wrong.with_hint("does a second object begin here? Put a line `---` before it")
         }
-        None if text.ends_with('\n') => wrong.with_hint(super::CORRECT),
+        None if text.ends_with('\n') => wrong.with_hint(super::SYNTAX_HINT),
         None => wrong.with_hint(
             "the input may be cut, as it does not end with a line break: capture the objects again",
         ),
     };
-    wrong.at(place).showing(text, start)
+    wrong.at(place).with_excerpt(text, start)
 }
 
 /// Returns a hint if the line has an artifact of an editor, a chat or a web page.
-fn foreign(line: &str) -> Option<&'static str> {
+fn paste_artifact_hint(line: &str) -> Option<&'static str> {
     let line = line.trim_start_matches([' ', '-']);
     if line.starts_with('\t') {
         Some("YAML is indented with spaces: replace the tabs")
     } else if line.starts_with("```") {
-        Some(FENCE)
+        Some(CODE_FENCE_HINT)
     } else if line.contains(['“', '”', '„', '‘', '’']) {
         Some(
             "there are typographic quotes, as a chat or a word processor writes them: replace \
@@ -230,7 +231,7 @@ fn foreign(line: &str) -> Option<&'static str> {
 }
 
 /// Returns an error for the first line with a no-break space in its indentation or after its key.
-fn no_break(text: &str, start: Place) -> Option<InputError> {
+fn no_break(text: &str, start: Position) -> Option<InputError> {
     let (index, line) = text.lines().enumerate().find(|(_, line)| {
         let field = line.trim_start_matches([' ', '-']);
         let value =
@@ -243,7 +244,7 @@ fn no_break(text: &str, start: Place) -> Option<InputError> {
         .with_hint(
             "text that is copied from a chat or a web page has them: replace them with spaces",
         );
-    Some(error.showing(text, start))
+    Some(error.with_excerpt(text, start))
 }
 
 /// Returns whether a line is blank, a comment, a directive or a bare document marker.
@@ -258,7 +259,7 @@ type Frame<'t> = (Vec<(String, Node)>, Option<Vec<Located<'t>>>);
 /// A visitor for the top level of a document, which streams `items` to the sink.
 struct Document<'t, 's, 'l> {
     text: &'t str,
-    start: Place,
+    start: Position,
     sink: &'s mut Sink<'l>,
     failed: &'s mut Option<InputError>,
     /// Whether the document contains no-break spaces.
@@ -292,10 +293,10 @@ impl<'de, 't> Visitor<'de> for Document<'t, '_, '_> {
             sink: &mut *self.sink,
             failed: self.failed,
             spaces: self.spaces,
-            around: Around::Nothing,
+            around: ListContext::Nothing,
         };
         items.visit_seq(sequence)?;
-        self.sink.tally.documents += 1;
+        self.sink.summary.documents += 1;
         self.sink.end_of_document(true);
         Ok(None)
     }
@@ -311,7 +312,7 @@ impl<'de, 't> Visitor<'de> for Document<'t, '_, '_> {
                     data: Data::Object(fields.clone()),
                 })
                 .unwrap_or_default();
-                let around = Around::of(&head);
+                let around = ListContext::of(&head);
                 items = map.next_value_seed(Items {
                     text: self.text,
                     start: self.start,
@@ -335,11 +336,11 @@ impl<'de, 't> Visitor<'de> for Document<'t, '_, '_> {
 
 struct Items<'t, 's, 'l> {
     text: &'t str,
-    start: Place,
+    start: Position,
     sink: &'s mut Sink<'l>,
     failed: &'s mut Option<InputError>,
     spaces: bool,
-    around: Around,
+    around: ListContext,
 }
 
 impl<'de, 't> DeserializeSeed<'de> for Items<'t, '_, '_> {
@@ -386,15 +387,15 @@ impl<'de, 't> Visitor<'de> for Items<'t, '_, '_> {
 struct Located<'t> {
     node: Node,
     text: &'t str,
-    start: Place,
+    start: Position,
 }
 
 impl Located<'_> {
-    fn mismatch(&self, kind: Option<Kind>, mismatch: &Mismatch) -> InputError {
+    fn mismatch(&self, kind: Option<Kind>, mismatch: &TypeMismatch) -> InputError {
         let (line, column) = mismatch.place;
         super::wrong_type(&self.node, kind, mismatch)
             .at(self.start.plus(line, column))
-            .showing(self.text, self.start)
+            .with_excerpt(self.text, self.start)
     }
 }
 
@@ -424,7 +425,9 @@ impl Item for Located<'_> {
         sink.document(Located { node, text, start }, items)
     }
 
-    fn blame(&self, error: InputError) -> InputError {
-        error.at(self.start.plus(self.node.line, self.node.column)).showing(self.text, self.start)
+    fn with_position(&self, error: InputError) -> InputError {
+        error
+            .at(self.start.plus(self.node.line, self.node.column))
+            .with_excerpt(self.text, self.start)
     }
 }

@@ -12,29 +12,29 @@ use crate::cluster::kinds::Kind;
 
 /// Maximum number of body chunks queued for the decoder. A full queue blocks the download, which
 /// bounds memory use.
-const WAITING: usize = 16;
+const MAX_QUEUED_CHUNKS: usize = 16;
 
 /// A receiver that forwards a page's body to a background decoder.
-pub(super) struct Ahead {
+pub(super) struct BackgroundDecoder {
     kind: Kind,
     text: mpsc::SyncSender<Bytes>,
-    begun: Begun,
+    begun: PendingPage,
 }
 
 /// Handles to a page that is being decoded.
-pub(super) struct Begun {
+pub(super) struct PendingPage {
     /// Resolves to the continue token as soon as it is decoded. API servers send it before the
     /// first object. The channel closes without a value if decoding fails before that.
     pub(super) token: oneshot::Receiver<Option<String>>,
     pub(super) page: JoinHandle<Result<Page, Fault>>,
 }
 
-impl Ahead {
+impl BackgroundDecoder {
     pub(super) fn new(kind: Kind) -> Self {
-        let (text, arriving) = mpsc::sync_channel(WAITING);
+        let (text, arriving) = mpsc::sync_channel(MAX_QUEUED_CHUNKS);
         let (tell, token) = oneshot::channel();
         let page = tokio::task::spawn_blocking(move || decode(kind, &arriving, tell));
-        Self { kind, text, begun: Begun { token, page } }
+        Self { kind, text, begun: PendingPage { token, page } }
     }
 }
 
@@ -45,7 +45,7 @@ fn decode(
 ) -> Result<Page, Fault> {
     let (mut decoder, mut tell) = (ListDecoder::new(kind), Some(tell));
     while let Ok(bytes) = arriving.recv() {
-        decoder.take(&bytes).map_err(Fault::Garbage)?;
+        decoder.take(&bytes).map_err(Fault::Malformed)?;
         if let Some(token) = decoder.token()
             && let Some(tell) = tell.take()
         {
@@ -60,8 +60,8 @@ fn decode(
     Ok(page)
 }
 
-impl Receiver for Ahead {
-    type Output = Begun;
+impl Receiver for BackgroundDecoder {
+    type Output = PendingPage;
 
     fn accepts(&self) -> String {
         accepts(self.kind)
@@ -73,7 +73,7 @@ impl Receiver for Ahead {
         Ok(())
     }
 
-    fn finish(self) -> Result<Begun, Fault> {
+    fn finish(self) -> Result<PendingPage, Fault> {
         Ok(self.begun)
     }
 }

@@ -8,11 +8,11 @@ use serde::Deserialize;
 use serde::de::value::Error;
 
 use super::Fault;
-use super::decode::{MAX_OBJECT, Page, Receiver, STEP};
+use super::decode::{MAX_OBJECT, MIN_REPARSE_BYTES, Page, Receiver};
 use crate::cluster::connect::shown;
 use crate::cluster::objects::Pod;
 use crate::cluster::protobuf::fields::{LIST_META, POD};
-use crate::cluster::protobuf::wire::{Payload, begun, field, number};
+use crate::cluster::protobuf::wire::{Payload, field, number, try_field};
 use crate::cluster::protobuf::{MAGIC, Message, object};
 
 pub(super) const MEDIA_TYPE: &str = "application/vnd.kubernetes.protobuf";
@@ -39,7 +39,7 @@ fn kind_of(mut bytes: &[u8]) -> Result<String, Error> {
 
 /// Decodes a fully buffered object, and returns it with its kind. Returns `None` if `bytes` is not
 /// valid protobuf.
-pub(super) fn whole<'de, T: Deserialize<'de>>(
+pub(super) fn decode_object<'de, T: Deserialize<'de>>(
     message: &'static Message,
     bytes: &'de [u8],
 ) -> Option<(String, T)> {
@@ -58,7 +58,7 @@ pub(super) fn whole<'de, T: Deserialize<'de>>(
 }
 
 /// The decoder's position in the response.
-enum Place {
+enum State {
     Start,
     /// In the envelope, before or after the list.
     Envelope,
@@ -71,10 +71,10 @@ pub(super) struct BinaryDecoder {
     page: Page,
     bytes: Vec<u8>,
     pub(super) wanted: usize,
-    place: Place,
-    named: bool,
-    listed: bool,
-    told: bool,
+    state: State,
+    saw_kind: bool,
+    saw_items: bool,
+    token_known: bool,
 }
 
 impl BinaryDecoder {
@@ -83,40 +83,40 @@ impl BinaryDecoder {
             page: Page::default(),
             bytes: Vec::new(),
             wanted: 0,
-            place: Place::Start,
-            named: false,
-            listed: false,
-            told: false,
+            state: State::Start,
+            saw_kind: false,
+            saw_items: false,
+            token_known: false,
         }
     }
 
     /// Returns the continue token once it is known. `Some(None)` marks the last page.
     pub(super) fn token(&self) -> Option<&Option<String>> {
-        self.told.then_some(&self.page.token)
+        self.token_known.then_some(&self.page.token)
     }
 
     /// Decodes all complete fields in `rest`, and returns the number of unconsumed bytes.
     fn advance(&mut self, mut rest: &[u8]) -> Result<usize, String> {
         loop {
-            match self.place {
-                Place::Start if rest.len() < MAGIC.len() => return Ok(rest.len()),
-                Place::Start => {
+            match self.state {
+                State::Start if rest.len() < MAGIC.len() => return Ok(rest.len()),
+                State::Start => {
                     rest = rest
                         .strip_prefix(MAGIC)
                         .ok_or("the server sends neither JSON nor protobuf")?;
-                    self.place = Place::Envelope;
+                    self.state = State::Envelope;
                 }
-                Place::Envelope if rest.first() == Some(&RAW) => {
+                State::Envelope if rest.first() == Some(&RAW) => {
                     let mut after = &rest[1..];
                     let Some(length) = number(&mut after) else { return Ok(rest.len()) };
-                    if std::mem::replace(&mut self.listed, true) {
+                    if std::mem::replace(&mut self.saw_items, true) {
                         return Err("the server sends two lists in one answer".to_owned());
                     }
-                    self.place =
-                        Place::List(usize::try_from(length).map_err(|error| error.to_string())?);
+                    self.state =
+                        State::List(usize::try_from(length).map_err(|error| error.to_string())?);
                     rest = after;
                 }
-                Place::Envelope => match begun(&mut rest).map_err(|error| error.to_string())? {
+                State::Envelope => match try_field(&mut rest).map_err(|error| error.to_string())? {
                     None => return Ok(rest.len()),
                     Some((1, Payload::Bytes(kind))) => {
                         let kind = kind_of(kind).map_err(|error| error.to_string())?;
@@ -126,7 +126,7 @@ impl BinaryDecoder {
                                 shown(&kind)
                             ));
                         }
-                        self.named = true;
+                        self.saw_kind = true;
                     }
                     // Field 3 is `contentEncoding`. API servers leave it empty, and no encoding is
                     // supported here.
@@ -138,15 +138,15 @@ impl BinaryDecoder {
                     }
                     Some(_) => {}
                 },
-                Place::List(0) => {
+                State::List(0) => {
                     // The list has ended. If it had no continue token, this is the last page.
-                    self.told = true;
-                    self.place = Place::Envelope;
+                    self.token_known = true;
+                    self.state = State::Envelope;
                 }
-                Place::List(left) => {
+                State::List(left) => {
                     let before = rest.len();
                     let inside = &mut &rest[..before.min(left)];
-                    match begun(inside).map_err(|error| error.to_string())? {
+                    match try_field(inside).map_err(|error| error.to_string())? {
                         None if before >= left => {
                             return Err("an object goes on after the list's end".to_owned());
                         }
@@ -155,7 +155,7 @@ impl BinaryDecoder {
                             let meta = ListMeta::deserialize(object(&LIST_META, meta))
                                 .map_err(|error| error.to_string())?;
                             self.page.token = meta.r#continue;
-                            self.told = true;
+                            self.token_known = true;
                         }
                         Some((2, Payload::Bytes(pod))) => {
                             self.page.count += 1;
@@ -171,7 +171,7 @@ impl BinaryDecoder {
                     }
                     let done = before.min(left) - inside.len();
                     rest = &rest[done..];
-                    self.place = Place::List(left - done);
+                    self.state = State::List(left - done);
                 }
             }
         }
@@ -198,23 +198,23 @@ impl Receiver for BinaryDecoder {
             ));
         }
         // Wait for the buffer to double, to avoid quadratic work on a large object.
-        self.wanted = left + left.max(STEP);
+        self.wanted = left + left.max(MIN_REPARSE_BYTES);
         Ok(())
     }
 
     fn finish(mut self) -> Result<Page, Fault> {
         let text = std::mem::take(&mut self.bytes);
-        let left = self.advance(&text).map_err(Fault::Garbage)?;
-        if left > 0 || !matches!(self.place, Place::Envelope) || !self.listed {
-            return Err(Fault::Cut(format!(
+        let left = self.advance(&text).map_err(Fault::Malformed)?;
+        if left > 0 || !matches!(self.state, State::Envelope) || !self.saw_items {
+            return Err(Fault::Truncated(format!(
                 "the list ends after {} objects of a page, {left} bytes into the next",
                 self.page.count
             )));
         }
-        match self.named {
+        match self.saw_kind {
             true => Ok(self.page),
             false => {
-                Err(Fault::Garbage("the server sends an object that is not a PodList".to_owned()))
+                Err(Fault::Malformed("the server sends an object that is not a PodList".to_owned()))
             }
         }
     }

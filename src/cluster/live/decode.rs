@@ -17,7 +17,7 @@ pub(super) const MAX_OBJECT: usize = 16 << 20;
 pub(super) const MAX_DOCUMENT: usize = 1 << 20;
 
 /// Minimum number of new bytes to buffer before parsing an incomplete object again.
-pub(super) const STEP: usize = 64 << 10;
+pub(super) const MIN_REPARSE_BYTES: usize = 64 << 10;
 
 /// A consumer of a streamed response body.
 pub(super) trait Receiver {
@@ -70,9 +70,9 @@ impl<T: for<'de> Deserialize<'de>> Receiver for Document<T> {
     fn finish(self) -> Result<T, Fault> {
         serde_json::from_slice(&self.text).map_err(|error| {
             if error.is_eof() {
-                Fault::Cut(error.to_string())
+                Fault::Truncated(error.to_string())
             } else {
-                Fault::Garbage(format!("its answer cannot be read: {error}"))
+                Fault::Malformed(format!("its answer cannot be read: {error}"))
             }
         })
     }
@@ -90,10 +90,10 @@ pub(super) struct Page {
 /// Decodes a page as JSON or protobuf, depending on its first byte.
 pub(super) struct ListDecoder {
     kind: Kind,
-    form: Form,
+    form: Encoding,
 }
 
-enum Form {
+enum Encoding {
     /// No data has arrived yet.
     Unknown,
     Json(JsonDecoder),
@@ -111,15 +111,15 @@ pub(super) fn accepts(kind: Kind) -> String {
 
 impl ListDecoder {
     pub(super) fn new(kind: Kind) -> Self {
-        Self { kind, form: Form::Unknown }
+        Self { kind, form: Encoding::Unknown }
     }
 
     /// Returns the continue token once it is known. `Some(None)` marks the last page.
     pub(super) fn token(&self) -> Option<&Option<String>> {
         match &self.form {
-            Form::Unknown => None,
-            Form::Json(decoder) => decoder.token(),
-            Form::Binary(decoder) => decoder.token(),
+            Encoding::Unknown => None,
+            Encoding::Json(decoder) => decoder.token(),
+            Encoding::Binary(decoder) => decoder.token(),
         }
     }
 }
@@ -132,24 +132,24 @@ impl Receiver for ListDecoder {
     }
 
     fn take(&mut self, bytes: &Bytes) -> Result<(), String> {
-        if let (Form::Unknown, Some(first)) = (&self.form, bytes.first()) {
+        if let (Encoding::Unknown, Some(first)) = (&self.form, bytes.first()) {
             self.form = match self.kind == Kind::Pod && MAGIC.first() == Some(first) {
-                true => Form::Binary(BinaryDecoder::new()),
-                false => Form::Json(JsonDecoder::new(self.kind)),
+                true => Encoding::Binary(BinaryDecoder::new()),
+                false => Encoding::Json(JsonDecoder::new(self.kind)),
             };
         }
         match &mut self.form {
-            Form::Unknown => Ok(()),
-            Form::Json(decoder) => decoder.take(bytes),
-            Form::Binary(decoder) => decoder.take(bytes),
+            Encoding::Unknown => Ok(()),
+            Encoding::Json(decoder) => decoder.take(bytes),
+            Encoding::Binary(decoder) => decoder.take(bytes),
         }
     }
 
     fn finish(self) -> Result<Page, Fault> {
         match self.form {
-            Form::Unknown => JsonDecoder::new(self.kind).finish(),
-            Form::Json(decoder) => decoder.finish(),
-            Form::Binary(decoder) => decoder.finish(),
+            Encoding::Unknown => JsonDecoder::new(self.kind).finish(),
+            Encoding::Json(decoder) => decoder.finish(),
+            Encoding::Binary(decoder) => decoder.finish(),
         }
     }
 }

@@ -63,13 +63,13 @@ impl DryRun {
 
 /// A request that the reader can send. No variant modifies the cluster.
 #[derive(Clone, Copy)]
-pub(super) enum Sent<'a> {
+pub(super) enum ReadOnlyRequest<'a> {
     /// A GET request for this path and query.
     Get(&'a str),
     DryRun(&'a DryRun),
 }
 
-impl Sent<'_> {
+impl ReadOnlyRequest<'_> {
     pub(super) fn path(&self) -> &str {
         match self {
             Self::Get(path) => path,
@@ -122,14 +122,17 @@ impl Reader {
     pub async fn dry_run(&self, dry_run: &DryRun) -> Tried {
         let mut attempt = 0;
         loop {
-            let answer = self.send(Sent::DryRun(dry_run), Document::<Value>::default()).await;
+            let answer =
+                self.send(ReadOnlyRequest::DryRun(dry_run), Document::<Value>::default()).await;
             let fault = match answer {
                 Ok(stored) => return Tried::Admitted(stored),
                 // Do not retry a rejection by the API server, because admission would repeat it.
-                Err(Fault::Refused(refusal)) if refusal.genuine => return judged(&refusal),
+                Err(Fault::Refused(refusal)) if refusal.from_api_server => {
+                    return classify_refusal(&refusal);
+                }
                 Err(fault) => fault,
             };
-            match fault.pause(attempt, self.patience, true) {
+            match fault.retry_delay(attempt, self.retry_backoff, true) {
                 Some(pause) if attempt < MAX_RETRIES => tokio::time::sleep(pause).await,
                 _ => {
                     return Tried::Unasked(match fault.reason() {
@@ -147,7 +150,7 @@ impl Reader {
         let path = list_path(kind, &Scope::Namespace(namespace.to_owned()), None);
         let named = encode(&format!("metadata.name={name}"));
         let path = format!("{path}&fieldSelector={named}");
-        let mut list = self.patiently(&path, Document::<Value>::default).await.ok()?;
+        let mut list = self.get_with_retries(&path, Document::<Value>::default).await.ok()?;
         list["items"].as_array_mut()?.pop()
     }
 }
@@ -157,7 +160,7 @@ impl Reader {
 /// A rejection by a PDB or a quota implies that the rest of admission passed. Evictions run
 /// admission before the PDB check (`pkg/registry/core/pod/storage/eviction.go`), and quota is the
 /// last admission plugin (`k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go`).
-fn judged(refusal: &Refusal) -> Tried {
+fn classify_refusal(refusal: &Refusal) -> Tried {
     let message = refusal.message.as_str();
     // Drop the prefix with the pod's name, which is generated anew for each request.
     let said = message.split_once(" is forbidden: ").map_or(message, |(_, why)| why).to_owned();
@@ -197,10 +200,10 @@ mod tests {
     #[test]
     fn what_a_refusal_means_for_later() {
         let tried = |status: u16, budget: bool, message: &str| {
-            judged(&Refusal {
+            classify_refusal(&Refusal {
                 status: StatusCode::from_u16(status).unwrap(),
                 message: message.to_owned(),
-                genuine: true,
+                from_api_server: true,
                 named: false,
                 budget,
                 retry_after: None,

@@ -9,15 +9,15 @@ use crate::cluster::snapshot::Reason;
 
 /// Limits of the exponential backoff between retries.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Patience {
+pub(super) struct Backoff {
     /// The first delay. It doubles with each retry.
     pub(super) first: Duration,
     /// The maximum delay. It also caps `Retry-After`, so that a server cannot stall the client.
     pub(super) longest: Duration,
 }
 
-pub(super) const PATIENCE: Patience =
-    Patience { first: Duration::from_millis(500), longest: Duration::from_secs(10) };
+pub(super) const DEFAULT_BACKOFF: Backoff =
+    Backoff { first: Duration::from_millis(500), longest: Duration::from_secs(10) };
 
 /// The failure of one request.
 #[derive(Debug)]
@@ -25,13 +25,13 @@ pub(super) enum Fault {
     /// A connection or authentication error, which would affect every request.
     Connect(ConnectError),
     /// The response did not complete within this timeout.
-    Silent(Duration),
+    Timeout(Duration),
     /// The response was truncated.
-    Cut(String),
+    Truncated(String),
     /// The server responded with a non-2xx status.
     Refused(Refusal),
     /// The response is malformed or has unexpected content.
-    Garbage(String),
+    Malformed(String),
 }
 
 /// A non-2xx response.
@@ -41,7 +41,7 @@ pub(super) struct Refusal {
     pub(super) message: String,
     /// Whether the body is a Kubernetes `Status`, meaning that it came from the API server and not
     /// from a proxy.
-    pub(super) genuine: bool,
+    pub(super) from_api_server: bool,
     /// Whether the status names an object, which shows that the resource type exists.
     pub(super) named: bool,
     /// Whether a PDB blocked an eviction.
@@ -58,22 +58,23 @@ impl Fault {
     }
 
     /// Returns the delay before a retry, or `None` if the failure is permanent.
-    pub(super) fn pause(
+    pub(super) fn retry_delay(
         &self,
         attempt: u32,
-        patience: Patience,
+        retry_backoff: Backoff,
         reached: bool,
     ) -> Option<Duration> {
-        let backoff = patience.first.saturating_mul(1 << attempt.min(10)).min(patience.longest);
+        let backoff =
+            retry_backoff.first.saturating_mul(1 << attempt.min(10)).min(retry_backoff.longest);
         match self {
-            Self::Cut(_) => Some(backoff),
+            Self::Truncated(_) => Some(backoff),
             // Report a failed first connection immediately. A later failure may be an API server
             // restart, so retry it.
             Self::Connect(ConnectError::Unreachable { .. }) if reached => Some(backoff),
             Self::Refused(Refusal { status, retry_after, .. })
                 if *status == StatusCode::TOO_MANY_REQUESTS || status.is_server_error() =>
             {
-                Some(retry_after.map_or(backoff, |asked| asked.min(patience.longest)))
+                Some(retry_after.map_or(backoff, |asked| asked.min(retry_backoff.longest)))
             }
             _ => None,
         }
@@ -81,18 +82,20 @@ impl Fault {
 
     pub(super) fn reason(&self) -> Reason {
         match self {
-            Self::Refused(Refusal { status: StatusCode::FORBIDDEN, genuine: true, .. }) => {
-                Reason::Forbidden
-            }
+            Self::Refused(Refusal {
+                status: StatusCode::FORBIDDEN, from_api_server: true, ..
+            }) => Reason::Forbidden,
             Self::Refused(Refusal { status, message, .. }) => {
                 Reason::Failed(format!("the server answers {status}: {message}"))
             }
             Self::Connect(error) => Reason::Failed(error.to_string()),
-            Self::Silent(limit) => {
+            Self::Timeout(limit) => {
                 Reason::Failed(format!("no whole answer within {limit:?} (--request-timeout)"))
             }
-            Self::Cut(message) => Reason::Failed(format!("the connection broke off: {message}")),
-            Self::Garbage(message) => Reason::Failed(message.clone()),
+            Self::Truncated(message) => {
+                Reason::Failed(format!("the connection broke off: {message}"))
+            }
+            Self::Malformed(message) => Reason::Failed(message.clone()),
         }
     }
 }

@@ -5,10 +5,10 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 
 use super::Fault;
-use super::decode::{MAX_OBJECT, Page, Receiver, STEP};
+use super::decode::{MAX_OBJECT, MIN_REPARSE_BYTES, Page, Receiver};
 use crate::cluster::connect::shown;
 use crate::cluster::kinds::Kind;
-use crate::cluster::listings::first;
+use crate::cluster::listings::parse_first;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -23,15 +23,15 @@ pub(super) struct JsonDecoder {
     pub(super) text: Vec<u8>,
     /// Buffer length at which to try parsing again.
     pub(super) wanted: usize,
-    place: Place,
+    state: State,
     /// Whether the list's metadata, and thus its continue token, has been read.
-    told: bool,
-    named: bool,
-    listed: bool,
+    token_known: bool,
+    saw_kind: bool,
+    saw_items: bool,
 }
 
 /// The decoder's position in the list object.
-enum Place {
+enum State {
     /// Before the opening brace.
     Start,
     /// Before a member, a comma or the closing brace.
@@ -53,16 +53,16 @@ impl JsonDecoder {
             page: Page::default(),
             text: Vec::new(),
             wanted: 0,
-            place: Place::Start,
-            told: false,
-            named: false,
-            listed: false,
+            state: State::Start,
+            token_known: false,
+            saw_kind: false,
+            saw_items: false,
         }
     }
 
     /// Returns the continue token once it is known. `Some(None)` marks the last page.
     pub(super) fn token(&self) -> Option<&Option<String>> {
-        self.told.then_some(&self.page.token)
+        self.token_known.then_some(&self.page.token)
     }
 
     /// Decodes all complete values in the buffer, and returns the number of bytes consumed.
@@ -92,53 +92,53 @@ impl JsonDecoder {
             at += text[at..].bytes().take_while(u8::is_ascii_whitespace).count();
             let rest = &text[at..];
             let Some(byte) = rest.bytes().next() else { break Ok(at) };
-            match (&mut self.place, byte) {
-                (Place::Start, b'{') => {
-                    self.place = Place::Member;
+            match (&mut self.state, byte) {
+                (State::Start, b'{') => {
+                    self.state = State::Member;
                     at += 1;
                 }
-                (Place::Member, b'}') => {
-                    self.place = Place::End;
+                (State::Member, b'}') => {
+                    self.state = State::End;
                     at += 1;
                 }
-                (Place::Member | Place::Items, b',') => at += 1,
-                (Place::Member, b'"') => match first(rest) {
+                (State::Member | State::Items, b',') => at += 1,
+                (State::Member, b'"') => match parse_first(rest) {
                     Ok(Some((name, length))) => {
-                        self.place = Place::Colon(name);
+                        self.state = State::Colon(name);
                         at += length;
                     }
                     Ok(None) => break Ok(at),
                     Err(error) => break Err(broken(error)),
                 },
-                (Place::Colon(name), b':') => {
-                    self.place = Place::Value(std::mem::take(name));
+                (State::Colon(name), b':') => {
+                    self.state = State::Value(std::mem::take(name));
                     at += 1;
                 }
-                (Place::Value(name), b'[') if name == "items" => {
-                    if self.listed {
+                (State::Value(name), b'[') if name == "items" => {
+                    if self.saw_items {
                         break Err("the list has its items twice".to_owned());
                     }
-                    self.listed = true;
-                    self.place = Place::Items;
+                    self.saw_items = true;
+                    self.state = State::Items;
                     at += 1;
                 }
-                (Place::Value(name), _) => {
+                (State::Value(name), _) => {
                     let length = match name.as_str() {
                         // Go encodes a nil slice as `null`.
-                        "items" => first::<()>(rest).map(|value| {
-                            self.listed |= value.is_some();
+                        "items" => parse_first::<()>(rest).map(|value| {
+                            self.saw_items |= value.is_some();
                             value.map(|((), length)| length)
                         }),
-                        "metadata" => first::<Option<ListMeta>>(rest).map(|value| {
+                        "metadata" => parse_first::<Option<ListMeta>>(rest).map(|value| {
                             value.map(|(meta, length)| {
-                                self.told = true;
+                                self.token_known = true;
                                 self.page.token = meta
                                     .and_then(|meta| meta.r#continue)
                                     .filter(|token| !token.is_empty());
                                 length
                             })
                         }),
-                        "kind" => match first::<String>(rest) {
+                        "kind" => match parse_first::<String>(rest) {
                             Ok(Some((kind, length))) => {
                                 let expected = format!("{}List", self.kind.info().kind);
                                 if kind != expected {
@@ -147,28 +147,29 @@ impl JsonDecoder {
                                         shown(&kind)
                                     ));
                                 }
-                                self.named = true;
+                                self.saw_kind = true;
                                 Ok(Some(length))
                             }
                             Ok(None) => Ok(None),
                             Err(error) => Err(error),
                         },
-                        _ => first::<IgnoredAny>(rest).map(|value| value.map(|(_, length)| length)),
+                        _ => parse_first::<IgnoredAny>(rest)
+                            .map(|value| value.map(|(_, length)| length)),
                     };
                     match length {
                         Ok(Some(length)) => {
-                            self.place = Place::Member;
+                            self.state = State::Member;
                             at += length;
                         }
                         Ok(None) => break Ok(at),
                         Err(error) => break Err(broken(error)),
                     }
                 }
-                (Place::Items, b']') => {
-                    self.place = Place::Member;
+                (State::Items, b']') => {
+                    self.state = State::Member;
                     at += 1;
                 }
-                (Place::Items, _) => match self.page.objects.insert_first(self.kind, rest) {
+                (State::Items, _) => match self.page.objects.insert_first(self.kind, rest) {
                     Ok(Some(length)) => {
                         self.page.count += 1;
                         at += length;
@@ -181,7 +182,7 @@ impl JsonDecoder {
                         ));
                     }
                 },
-                (Place::Start | Place::Member | Place::Colon(_) | Place::End, _) => {
+                (State::Start | State::Member | State::Colon(_) | State::End, _) => {
                     break Err("the server sends something that is not a JSON list".to_owned());
                 }
             }
@@ -209,21 +210,21 @@ impl Receiver for JsonDecoder {
             ));
         }
         // Wait for the buffer to double, to avoid quadratic work on a large object.
-        self.wanted = self.text.len() + self.text.len().max(STEP);
+        self.wanted = self.text.len() + self.text.len().max(MIN_REPARSE_BYTES);
         Ok(())
     }
 
     fn finish(mut self) -> Result<Page, Fault> {
-        let done = self.advance().map_err(Fault::Garbage)?;
-        if !matches!(self.place, Place::End) {
-            return Err(Fault::Cut(format!(
+        let done = self.advance().map_err(Fault::Malformed)?;
+        if !matches!(self.state, State::End) {
+            return Err(Fault::Truncated(format!(
                 "the list ends after {} objects of a page, {} bytes into the next",
                 self.page.count,
                 self.text.len() - done
             )));
         }
-        if !self.listed || !self.named {
-            return Err(Fault::Garbage(format!(
+        if !self.saw_items || !self.saw_kind {
+            return Err(Fault::Malformed(format!(
                 "the server sends an object that is not a {}List",
                 self.kind.info().kind
             )));

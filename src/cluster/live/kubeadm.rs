@@ -3,12 +3,12 @@
 use serde::Deserialize;
 
 use super::decode::Document;
-use super::dry_run::Sent;
+use super::dry_run::ReadOnlyRequest;
 use super::{Reader, encode};
 use crate::cluster::kubeadm::{ConfigMap, NAME};
 
 /// Maximum size in bytes of a response with one ConfigMap.
-const LARGEST: usize = 4 << 20;
+const MAX_RESPONSE_BYTES: usize = 4 << 20;
 
 #[derive(Deserialize)]
 struct ConfigMaps {
@@ -18,7 +18,9 @@ struct ConfigMaps {
 impl Reader {
     /// Returns whether a GET request for `path` succeeds, without retries.
     pub async fn answers(&self, path: &str) -> bool {
-        self.send(Sent::Get(path), Document::<serde::de::IgnoredAny>::default()).await.is_ok()
+        self.send(ReadOnlyRequest::Get(path), Document::<serde::de::IgnoredAny>::default())
+            .await
+            .is_ok()
     }
 
     /// Returns kubeadm's `controlPlaneEndpoint`, or an empty string if it is unset. Returns `None`
@@ -26,7 +28,8 @@ impl Reader {
     pub async fn control_plane_endpoint(&self) -> Option<String> {
         let selector = encode(&format!("metadata.name={NAME}"));
         let path = format!("/api/v1/namespaces/kube-system/configmaps?fieldSelector={selector}");
-        let found: ConfigMaps = self.patiently(&path, || Document::up_to(LARGEST)).await.ok()?;
+        let found: ConfigMaps =
+            self.get_with_retries(&path, || Document::up_to(MAX_RESPONSE_BYTES)).await.ok()?;
         found.items.iter().find_map(ConfigMap::endpoint)
     }
 }

@@ -36,12 +36,12 @@ use kube::client::Body;
 use serde::Deserialize;
 use tokio::task::JoinHandle;
 
-use self::ahead::Ahead;
+use self::ahead::BackgroundDecoder;
 use self::binary::MEDIA_TYPE;
 use self::decode::{Document, ListDecoder, MAX_DOCUMENT, Page, Receiver};
-use self::dry_run::Sent;
-use self::fault::{Fault, PATIENCE, Patience, Refusal};
-use self::paths::{encode, list_path, without_page};
+use self::dry_run::ReadOnlyRequest;
+use self::fault::{Backoff, DEFAULT_BACKOFF, Fault, Refusal};
+use self::paths::{encode, list_path, without_pagination};
 use super::connect::{ConnectError, Connection, Unreachable, shown};
 use super::kinds::Kind;
 use super::listings::Listings;
@@ -59,7 +59,7 @@ pub const PAGE_SIZE: usize = 2000;
 
 /// Maximum number of concurrent lists: enough to hide latency, but too few to be throttled by API
 /// Priority and Fairness.
-const SIDE_BY_SIDE: usize = 6;
+const MAX_CONCURRENT_LISTS: usize = 6;
 
 /// Maximum number of retries per request after a 429, a 5xx or a dropped connection.
 const MAX_RETRIES: u32 = 4;
@@ -73,7 +73,7 @@ const MAX_RESTARTS: u32 = 3;
 const MAX_PAGES: u32 = 5000;
 
 /// Number of pages of one list that are decoded concurrently, enough to keep up with a fast server.
-const AHEAD: usize = 2;
+const MAX_DECODING_PAGES: usize = 2;
 
 /// Maximum number of consecutive empty pages. Some are normal, when a field selector filters out a
 /// whole page.
@@ -96,7 +96,7 @@ pub enum ListError {
 pub struct Reader {
     connection: Connection,
     verbose: u8,
-    patience: Patience,
+    retry_backoff: Backoff,
     requests: AtomicU64,
     bytes: AtomicU64,
     reached: AtomicBool,
@@ -126,7 +126,7 @@ impl Reader {
         Self {
             connection,
             verbose,
-            patience: PATIENCE,
+            retry_backoff: DEFAULT_BACKOFF,
             requests: AtomicU64::new(0),
             bytes: AtomicU64::new(0),
             reached: AtomicBool::new(false),
@@ -143,17 +143,17 @@ impl Reader {
 
     /// Returns the statistics of each list, in order of first request.
     pub fn asked(&self) -> Vec<Asked> {
-        self.account().clone()
+        self.stats().clone()
     }
 
-    fn account(&self) -> MutexGuard<'_, Vec<Asked>> {
+    fn stats(&self) -> MutexGuard<'_, Vec<Asked>> {
         self.lists.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Adds `took` to the statistics of the list at `path`.
-    fn note(&self, path: &str, took: &Asked) {
-        let path = without_page(path);
-        let mut lists = self.account();
+    fn record_stats(&self, path: &str, took: &Asked) {
+        let path = without_pagination(path);
+        let mut lists = self.stats();
         let index = lists.iter().position(|list| list.path == path).unwrap_or_else(|| {
             let path = path.into_owned();
             lists.push(Asked { path, ..Asked::default() });
@@ -197,12 +197,12 @@ impl Reader {
             ..Snapshot::default()
         };
         let _progress = self.progress(format!("asking {}", shown(&self.connection.server)));
-        let (version, read) = tokio::join!(self.version(), self.gather(first, &mut snapshot));
+        let (version, read) = tokio::join!(self.version(), self.read_scopes(first, &mut snapshot));
         snapshot.server_version = version?;
         // `/version` responded, so the server is reachable. Read again to record the failures per
         // list instead of as a connection error.
         if read.is_err() {
-            self.gather(first, &mut snapshot).await?;
+            self.read_scopes(first, &mut snapshot).await?;
         }
         snapshot.observed_at = self.observed_at();
         Ok(snapshot)
@@ -218,23 +218,25 @@ impl Reader {
         struct Version {
             git_version: String,
         }
-        match self.patiently("/version", Document::<Version>::default).await {
+        match self.get_with_retries("/version", Document::<Version>::default).await {
             Ok(version) => Ok(Some(ServerVersion { git_version: shown(&version.git_version) })),
             Err(Fault::Refused(refusal)) if refusal.status.is_client_error() => Ok(None),
             Err(Fault::Connect(ConnectError::Impersonation { .. })) => Ok(None),
             Err(Fault::Connect(error)) => Err(error),
-            Err(Fault::Silent(limit)) => Err(self.connection.timeout_error(limit)),
-            Err(Fault::Garbage(message)) => {
+            Err(Fault::Timeout(limit)) => Err(self.connection.timeout_error(limit)),
+            Err(Fault::Malformed(message)) => {
                 Err(ConnectError::NotKubernetes { server: self.connection.server.clone(), message })
             }
-            Err(fault @ (Fault::Cut(_) | Fault::Refused(_))) => Err(ConnectError::Unreachable {
-                server: self.connection.server.clone(),
-                how: Unreachable::Other,
-                message: match fault.reason() {
-                    Reason::Failed(message) => message,
-                    _ => String::new(),
-                },
-            }),
+            Err(fault @ (Fault::Truncated(_) | Fault::Refused(_))) => {
+                Err(ConnectError::Unreachable {
+                    server: self.connection.server.clone(),
+                    how: Unreachable::Other,
+                    message: match fault.reason() {
+                        Reason::Failed(message) => message,
+                        _ => String::new(),
+                    },
+                })
+            }
         }
     }
 
@@ -252,10 +254,10 @@ impl Reader {
         let missing = wanted.iter().filter(|(kind, scope)| !into.objects.covered(*kind, scope));
         let kinds: BTreeSet<&str> = missing.map(|(kind, _)| kind.info().plural).collect();
         let _progress = self.progress(format!("reading {}", Vec::from_iter(kinds).join(", ")));
-        self.gather(wanted, into).await
+        self.read_scopes(wanted, into).await
     }
 
-    async fn gather(
+    async fn read_scopes(
         &self,
         wanted: &[(Kind, Scope)],
         into: &mut Snapshot,
@@ -266,8 +268,8 @@ impl Reader {
             .cloned()
             .collect();
         // `buffered` keeps the request order, so the same copy of a duplicate object always wins.
-        let mut lists =
-            futures::stream::iter(wanted.iter().map(|part| self.part(part))).buffered(SIDE_BY_SIDE);
+        let mut lists = futures::stream::iter(wanted.iter().map(|part| self.read_scope(part)))
+            .buffered(MAX_CONCURRENT_LISTS);
         let mut refused = None;
         while let Some((kind, scope, outcome)) = lists.next().await {
             match outcome {
@@ -299,7 +301,7 @@ impl Reader {
         (self.verbose == 0).then(|| Progress::new(what, self.began))
     }
 
-    async fn part(
+    async fn read_scope(
         &self,
         (kind, scope): &(Kind, Scope),
     ) -> (Kind, Scope, Result<Listings, ListError>) {
@@ -316,7 +318,7 @@ impl Reader {
         scope: &Scope,
         selector: Option<&str>,
     ) -> Result<Listings, ListError> {
-        let fault = match self.pages(kind, scope, selector).await {
+        let fault = match self.read_pages(kind, scope, selector).await {
             Ok(list) => return Ok(list),
             Err(fault) => fault,
         };
@@ -330,13 +332,13 @@ impl Reader {
                 reason: Reason::Failed(error.to_string()),
             }));
         }
-        if let Fault::Silent(limit) = fault
+        if let Fault::Timeout(limit) = fault
             && !self.reached()
         {
             return Err(ListError::Connect(self.connection.timeout_error(limit)));
         }
         let reason = match fault.refused(StatusCode::NOT_FOUND) {
-            Some(refusal) if !refusal.named => match self.absence(kind, refusal).await {
+            Some(refusal) if !refusal.named => match self.confirm_not_served(kind, refusal).await {
                 Ok(()) => {
                     let mut list = Listings::default();
                     if selector.is_none() {
@@ -357,7 +359,7 @@ impl Reader {
     /// example, servers before 1.30 have no admission policies in
     /// `admissionregistration.k8s.io/v1`. But a server with only `policy/v1beta1` may well have
     /// PDBs, so that is an error.
-    async fn absence(&self, kind: Kind, refusal: &Refusal) -> Result<(), String> {
+    async fn confirm_not_served(&self, kind: Kind, refusal: &Refusal) -> Result<(), String> {
         #[derive(Deserialize)]
         struct Groups {
             kind: String,
@@ -389,7 +391,7 @@ impl Reader {
             return Err(failed());
         }
         let groups = self
-            .patiently("/apis", Document::<Groups>::default)
+            .get_with_retries("/apis", Document::<Groups>::default)
             .await
             .ok()
             .filter(|answer| answer.kind == "APIGroupList");
@@ -399,7 +401,7 @@ impl Reader {
             let group_version = format!("{}/{version}", info.group);
             let path = format!("/apis/{}/{}", info.group, encode(&version));
             let resources = self
-                .patiently(&path, Document::<Resources>::default)
+                .get_with_retries(&path, Document::<Resources>::default)
                 .await
                 .ok()
                 .filter(|answer| {
@@ -425,7 +427,7 @@ impl Reader {
     }
 
     /// Fetches all pages of a list, and restarts it if the continue token expires.
-    async fn pages(
+    async fn read_pages(
         &self,
         kind: Kind,
         scope: &Scope,
@@ -434,24 +436,24 @@ impl Reader {
         let base = list_path(kind, scope, selector);
         let mut restarts = 0;
         'anew: loop {
-            let first = self.patiently(&base, || ListDecoder::new(kind)).await?;
+            let first = self.get_with_retries(&base, || ListDecoder::new(kind)).await?;
             let mut next = first.token.clone();
-            let mut gathered = Gathered::default();
+            let mut gathered = PageAccumulator::default();
             gathered.add(first)?;
             let mut decoding: VecDeque<(String, JoinHandle<Result<Page, Fault>>)> = VecDeque::new();
             for _ in 1..MAX_PAGES {
-                while decoding.len() >= if next.is_some() { AHEAD } else { 1 }
+                while decoding.len() >= if next.is_some() { MAX_DECODING_PAGES } else { 1 }
                     && let Some((path, page)) = decoding.pop_front()
                 {
                     let page = match page.await {
                         Ok(Ok(page)) => page,
                         // The truncation only showed during background decoding, so fetch the page
                         // again.
-                        Ok(Err(Fault::Cut(_))) => {
-                            self.patiently(&path, || ListDecoder::new(kind)).await?
+                        Ok(Err(Fault::Truncated(_))) => {
+                            self.get_with_retries(&path, || ListDecoder::new(kind)).await?
                         }
                         Ok(Err(fault)) => return Err(fault),
-                        Err(error) => return Err(Fault::Garbage(error.to_string())),
+                        Err(error) => return Err(Fault::Malformed(error.to_string())),
                     };
                     if decoding.is_empty() {
                         next.clone_from(&page.token);
@@ -460,56 +462,57 @@ impl Reader {
                 }
                 let Some(token) = next else {
                     let objects = gathered.count;
-                    self.note(&base, &Asked { objects, ..Asked::default() });
+                    self.record_stats(&base, &Asked { objects, ..Asked::default() });
                     if selector.is_none() {
                         gathered.list.cover(kind, scope.clone(), Ok(()));
                     }
                     return Ok(gathered.list);
                 };
                 let path = format!("{base}&continue={}", encode(&token));
-                let begun = match self.patiently(&path, || Ahead::new(kind)).await {
-                    Ok(begun) => begun,
-                    // The 410 response offers a token to continue at a newer resource version. That
-                    // could miss objects that moved in between, so restart instead.
-                    Err(fault) if fault.refused(StatusCode::GONE).is_some() => {
-                        if restarts == MAX_RESTARTS {
-                            let message = format!(
-                                "the list expired before its last page, {} times",
-                                restarts + 1
-                            );
-                            return Err(Fault::Garbage(message));
+                let begun =
+                    match self.get_with_retries(&path, || BackgroundDecoder::new(kind)).await {
+                        Ok(begun) => begun,
+                        // The 410 response offers a token to continue at a newer resource version. That
+                        // could miss objects that moved in between, so restart instead.
+                        Err(fault) if fault.refused(StatusCode::GONE).is_some() => {
+                            if restarts == MAX_RESTARTS {
+                                let message = format!(
+                                    "the list expired before its last page, {} times",
+                                    restarts + 1
+                                );
+                                return Err(Fault::Malformed(message));
+                            }
+                            restarts += 1;
+                            continue 'anew;
                         }
-                        restarts += 1;
-                        continue 'anew;
-                    }
-                    Err(fault) => return Err(fault),
-                };
+                        Err(fault) => return Err(fault),
+                    };
                 decoding.push_back((path, begun.page));
                 next = begun.token.await.unwrap_or_default();
                 if next.as_ref() == Some(&token) {
-                    return Err(Fault::Garbage(
+                    return Err(Fault::Malformed(
                         "the server repeats a continue token, so the list would never end"
                             .to_owned(),
                     ));
                 }
             }
-            return Err(Fault::Garbage(format!("the list does not end after {MAX_PAGES} pages")));
+            return Err(Fault::Malformed(format!("the list does not end after {MAX_PAGES} pages")));
         }
     }
 
     /// Sends a GET request, and retries transient failures.
-    async fn patiently<R: Receiver>(
+    async fn get_with_retries<R: Receiver>(
         &self,
         path: &str,
         receiver: impl Fn() -> R,
     ) -> Result<R::Output, Fault> {
         let mut attempt = 0;
         loop {
-            let fault = match self.send(Sent::Get(path), receiver()).await {
+            let fault = match self.send(ReadOnlyRequest::Get(path), receiver()).await {
                 Ok(output) => return Ok(output),
                 Err(fault) => fault,
             };
-            match fault.pause(attempt, self.patience, self.reached()) {
+            match fault.retry_delay(attempt, self.retry_backoff, self.reached()) {
                 Some(pause) if attempt < MAX_RETRIES => tokio::time::sleep(pause).await,
                 _ => return Err(fault),
             }
@@ -518,14 +521,18 @@ impl Reader {
     }
 
     /// Sends one request and reads the whole response, within the request timeout.
-    async fn send<R: Receiver>(&self, sent: Sent<'_>, receiver: R) -> Result<R::Output, Fault> {
+    async fn send<R: Receiver>(
+        &self,
+        sent: ReadOnlyRequest<'_>,
+        receiver: R,
+    ) -> Result<R::Output, Fault> {
         let started = Instant::now();
         let mut seen = (None, 0);
         let path = sent.path();
         let exchange = self.exchange(sent, receiver, &mut seen);
         let result = match self.connection.timeout {
             Some(limit) => {
-                tokio::time::timeout(limit, exchange).await.unwrap_or(Err(Fault::Silent(limit)))
+                tokio::time::timeout(limit, exchange).await.unwrap_or(Err(Fault::Timeout(limit)))
             }
             None => exchange.await,
         };
@@ -533,7 +540,7 @@ impl Reader {
         self.requests.fetch_add(1, Ordering::Relaxed);
         self.bytes.fetch_add(bytes, Ordering::Relaxed);
         let (requests, time) = (1, started.elapsed());
-        self.note(path, &Asked { requests, bytes, time, ..Asked::default() });
+        self.record_stats(path, &Asked { requests, bytes, time, ..Asked::default() });
         if self.verbose > 0 {
             let status = status
                 .map_or_else(|| "no answer".to_owned(), |status: StatusCode| status.to_string());
@@ -549,7 +556,7 @@ impl Reader {
 
     async fn exchange<R: Receiver>(
         &self,
-        sent: Sent<'_>,
+        sent: ReadOnlyRequest<'_>,
         mut receiver: R,
         seen: &mut (Option<StatusCode>, u64),
     ) -> Result<R::Output, Fault> {
@@ -558,7 +565,9 @@ impl Reader {
             .request(|request| {
                 request.header(header::ACCEPT, receiver.accepts()).header(header::USER_AGENT, agent)
             })
-            .map_err(|error| Fault::Garbage(format!("cannot ask for {}: {error}", sent.path())))?;
+            .map_err(|error| {
+                Fault::Malformed(format!("cannot ask for {}: {error}", sent.path()))
+            })?;
         let response = self
             .connection
             .client
@@ -580,14 +589,14 @@ impl Reader {
                 |value| String::from_utf8_lossy(value.as_bytes()),
             );
             let message = format!("it answers {} instead of JSON", shown(&sent));
-            return Err(self.stranger(message));
+            return Err(self.not_an_api_server(message));
         }
         self.reached.store(true, Ordering::Relaxed);
         while let Some(frame) = body.frame().await {
-            let frame = frame.map_err(|error| Fault::Cut(root_cause(&error)))?;
+            let frame = frame.map_err(|error| Fault::Truncated(root_cause(&error)))?;
             if let Ok(data) = frame.into_data() {
                 seen.1 += data.len() as u64;
-                receiver.take(&data).map_err(Fault::Garbage)?;
+                receiver.take(&data).map_err(Fault::Malformed)?;
             }
         }
         receiver.finish()
@@ -630,22 +639,22 @@ impl Reader {
             }
         }
         // Pod requests accept protobuf, so their errors may be protobuf too.
-        let genuine = match binary::whole::<Status>(&STATUS, &text) {
+        let from_api_server = match binary::decode_object::<Status>(&STATUS, &text) {
             Some((kind, answer)) => Some(Status { kind, ..answer }),
             None => serde_json::from_slice::<Status>(&text).ok(),
         };
-        let genuine = genuine.filter(|answer| answer.kind == "Status");
-        let named = genuine
+        let from_api_server = from_api_server.filter(|answer| answer.kind == "Status");
+        let named = from_api_server
             .as_ref()
             .and_then(|answer| answer.details.as_ref()?.name.as_ref())
             .is_some_and(|name| !name.is_empty());
         // `k8s.io/api/policy/v1/types.go`, DisruptionBudgetCause
-        let budget = genuine
+        let budget = from_api_server
             .iter()
             .filter_map(|answer| answer.details.as_ref())
             .flat_map(|details| &details.causes)
             .any(|cause| cause.reason == "DisruptionBudget");
-        let message = match &genuine {
+        let message = match &from_api_server {
             Some(Status { message: Some(message), .. }) => shown(message),
             _ if text.is_empty() => "nothing more".to_owned(),
             _ => shown(&String::from_utf8_lossy(&text)),
@@ -659,30 +668,30 @@ impl Reader {
             });
         }
         if status == StatusCode::FORBIDDEN
-            && genuine.is_some()
+            && from_api_server.is_some()
             && message.contains("cannot impersonate")
         {
             return Fault::Connect(ConnectError::Impersonation { server: server(), message });
         }
         if status.is_redirection() || message.contains("HTTP request to an HTTPS server") {
-            return self.stranger(format!("it answers {status}: {message}"));
+            return self.not_an_api_server(format!("it answers {status}: {message}"));
         }
-        if genuine.is_some() {
+        if from_api_server.is_some() {
             self.reached.store(true, Ordering::Relaxed);
         }
         let retry_after = headers
             .get(header::RETRY_AFTER)
             .and_then(|value| value.to_str().ok()?.trim().parse().ok())
             .map(Duration::from_secs);
-        let genuine = genuine.is_some();
-        Fault::Refused(Refusal { status, message, genuine, named, budget, retry_after })
+        let from_api_server = from_api_server.is_some();
+        Fault::Refused(Refusal { status, message, from_api_server, named, budget, retry_after })
     }
 
     /// Returns the fault for a response that is not from an API server. It is fatal before the
     /// first valid response, and fails only the current list afterwards.
-    fn stranger(&self, message: String) -> Fault {
+    fn not_an_api_server(&self, message: String) -> Fault {
         if self.reached() {
-            Fault::Garbage(message)
+            Fault::Malformed(message)
         } else {
             Fault::Connect(ConnectError::NotKubernetes {
                 server: self.connection.server.clone(),
@@ -699,13 +708,13 @@ impl Reader {
 
 /// The accumulated pages of one list.
 #[derive(Default)]
-struct Gathered {
+struct PageAccumulator {
     list: Listings,
     count: u64,
     empty: u32,
 }
 
-impl Gathered {
+impl PageAccumulator {
     fn add(&mut self, page: Page) -> Result<(), Fault> {
         self.list.absorb(page.objects);
         self.count += page.count as u64;
@@ -713,7 +722,7 @@ impl Gathered {
         if self.empty == MAX_EMPTY_PAGES {
             let message =
                 format!("the server sends empty pages without end ({MAX_EMPTY_PAGES} in a row)");
-            return Err(Fault::Garbage(message));
+            return Err(Fault::Malformed(message));
         }
         Ok(())
     }

@@ -26,7 +26,7 @@ pub(super) fn list_path(kind: Kind, scope: &Scope, selector: Option<&str>) -> St
 }
 
 /// Removes the `limit` and `continue` parameters from a path.
-pub(super) fn without_page(path: &str) -> Cow<'_, str> {
+pub(super) fn without_pagination(path: &str) -> Cow<'_, str> {
     let Some((path, query)) = path.split_once('?') else {
         return Cow::Borrowed(path);
     };

@@ -16,10 +16,10 @@ use crate::cluster::connect::{ConnectError, shown};
 use crate::cluster::snapshot::Reason;
 
 /// Maximum size in bytes of a response with one Secret, which etcd limits to 1.5 MB.
-const LARGEST: usize = 4 << 20;
+const MAX_RESPONSE_BYTES: usize = 4 << 20;
 
 /// Maximum decompressed size of a release in bytes.
-const UNPACKED: u64 = 64 << 20;
+const MAX_RELEASE_BYTES: u64 = 64 << 20;
 
 /// An error from reading the values of a release.
 #[derive(Debug, thiserror::Error)]
@@ -90,17 +90,18 @@ impl Reader {
         let selector = encode(&format!("owner=helm,name={release},status=deployed"));
         let path =
             format!("/api/v1/namespaces/{}/secrets?labelSelector={selector}", encode(namespace));
-        let secrets: Secrets = match self.patiently(&path, || Document::up_to(LARGEST)).await {
-            Ok(secrets) => secrets,
-            Err(Fault::Connect(error)) => return Err(error.into()),
-            Err(fault) => {
-                return Err(match fault.reason() {
-                    Reason::Forbidden => ReleaseError::Forbidden(namespace.to_owned()),
-                    Reason::Failed(message) => ReleaseError::Odd(message),
-                    reason => ReleaseError::Odd(format!("{reason:?}")),
-                });
-            }
-        };
+        let secrets: Secrets =
+            match self.get_with_retries(&path, || Document::up_to(MAX_RESPONSE_BYTES)).await {
+                Ok(secrets) => secrets,
+                Err(Fault::Connect(error)) => return Err(error.into()),
+                Err(fault) => {
+                    return Err(match fault.reason() {
+                        Reason::Forbidden => ReleaseError::Forbidden(namespace.to_owned()),
+                        Reason::Failed(message) => ReleaseError::Odd(message),
+                        reason => ReleaseError::Odd(format!("{reason:?}")),
+                    });
+                }
+            };
         // An interrupted upgrade can leave several revisions marked as deployed. Helm uses the
         // latest (`pkg/action/upgrade.go`, `pkg/storage/storage.go`).
         let latest = secrets.items.into_iter().max_by_key(Secret::revision);
@@ -109,19 +110,20 @@ impl Reader {
             release: release.to_owned(),
             namespace: namespace.to_owned(),
         })?;
-        unpacked(&packed).map_err(|message| ReleaseError::Odd(shown(&message)))
+        decode_values(&packed).map_err(|message| ReleaseError::Odd(shown(&message)))
     }
 }
 
 /// Decodes a release and returns its values. The payload is gzipped JSON, base64-encoded once by
 /// Helm and again by the Secret API.
-fn unpacked(packed: &str) -> Result<Value, String> {
+fn decode_values(packed: &str) -> Result<Value, String> {
     let text = BASE64_STANDARD.decode(packed).map_err(|error| error.to_string())?;
     let bytes = BASE64_STANDARD.decode(text).map_err(|error| error.to_string())?;
     let mut json = Vec::new();
     // Very old releases are not compressed.
     if bytes.starts_with(&[0x1f, 0x8b]) {
-        let unpacking = GzDecoder::new(bytes.as_slice()).take(UNPACKED).read_to_end(&mut json);
+        let unpacking =
+            GzDecoder::new(bytes.as_slice()).take(MAX_RELEASE_BYTES).read_to_end(&mut json);
         unpacking.map_err(|error| error.to_string())?;
     } else {
         json = bytes;

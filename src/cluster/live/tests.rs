@@ -8,7 +8,7 @@ use kube::Client;
 use serde_json::json;
 
 use super::binary::BinaryDecoder;
-use super::decode::{ListDecoder, STEP};
+use super::decode::{ListDecoder, MIN_REPARSE_BYTES};
 use super::json::JsonDecoder;
 use super::*;
 use crate::cluster::connect::Credential;
@@ -79,7 +79,7 @@ fn reader(client: Client) -> Reader {
         proxy: None,
     };
     let mut reader = Reader::new(connection, 0);
-    reader.patience.first = Duration::from_millis(1);
+    reader.retry_backoff.first = Duration::from_millis(1);
     reader
 }
 
@@ -297,8 +297,8 @@ async fn only_what_no_version_of_its_group_has_is_empty() {
             if path == "/apis" {
                 return text(format!(r#"{{"kind":"APIGroupList","groups":[{groups}]}}"#));
             }
-            let listed = resources.iter().find(|(version, _)| path == format!("/apis/{version}"));
-            listed.map_or_else(
+            let saw_items = resources.iter().find(|(version, _)| path == format!("/apis/{version}"));
+            saw_items.map_or_else(
                 || (404, vec![("content-type", "text/plain")], "404 page not found".to_owned()),
                 |(version, names)| {
                     text(format!(
@@ -374,12 +374,15 @@ async fn a_busy_server_is_asked_again_when_it_says() {
     let hour = Refusal {
         status: StatusCode::TOO_MANY_REQUESTS,
         message: String::new(),
-        genuine: true,
+        from_api_server: true,
         budget: false,
         named: false,
         retry_after: Some(Duration::from_secs(3600)),
     };
-    assert_eq!(Fault::Refused(hour).pause(0, PATIENCE, true), Some(PATIENCE.longest));
+    assert_eq!(
+        Fault::Refused(hour).retry_delay(0, DEFAULT_BACKOFF, true),
+        Some(DEFAULT_BACKOFF.longest)
+    );
 }
 
 #[tokio::test]
@@ -498,7 +501,7 @@ fn a_page_decodes_alike_however_it_is_cut() {
     for length in 0..body.len() {
         let mut decoder = ListDecoder::new(Kind::Pod);
         decoder.take(&copied(&body.as_bytes()[..length])).unwrap();
-        assert!(matches!(decoder.finish(), Err(Fault::Cut(_))), "{length}");
+        assert!(matches!(decoder.finish(), Err(Fault::Truncated(_))), "{length}");
     }
 }
 
@@ -522,7 +525,7 @@ fn a_binary_page_decodes_alike_however_it_is_cut() {
     for length in 0..body.len() - 4 {
         let mut decoder = BinaryDecoder::new();
         decoder.take(&copied(&body[..length])).unwrap();
-        assert!(matches!(decoder.finish(), Err(Fault::Cut(_))), "{length}");
+        assert!(matches!(decoder.finish(), Err(Fault::Truncated(_))), "{length}");
     }
 }
 
@@ -530,7 +533,7 @@ fn a_binary_page_decodes_alike_however_it_is_cut() {
 fn a_binary_answer_that_is_no_list_of_pods_is_refused() {
     let decoded = |bytes: &[u8]| {
         let mut decoder = ListDecoder::new(Kind::Pod);
-        decoder.take(&copied(bytes)).map_err(Fault::Garbage)?;
+        decoder.take(&copied(bytes)).map_err(Fault::Malformed)?;
         decoder.finish()
     };
     let other = page("NodeList", "", &[]);
@@ -544,7 +547,7 @@ fn a_binary_answer_that_is_no_list_of_pods_is_refused() {
         (broken, "object 1 of a page cannot be read"),
         (b"kubernetes".to_vec(), "neither JSON nor protobuf"),
     ] {
-        let Err(Fault::Garbage(error)) = decoded(&bytes) else { panic!("{message}") };
+        let Err(Fault::Malformed(error)) = decoded(&bytes) else { panic!("{message}") };
         assert!(error.contains(message), "{error}");
     }
     assert_eq!(decoded(&page("PodList", "", &[])).unwrap().token, None);
@@ -590,7 +593,7 @@ fn the_text_kept_is_bounded() {
     let pod = format!(r#"{{"metadata":{{"name":"a"}},"x":"{}"}},"#, "y".repeat(10_000));
     for _ in 0..1000 {
         decoder.take(&copied(pod.as_bytes())).unwrap();
-        assert!(decoder.text.len() < 4 * STEP);
+        assert!(decoder.text.len() < 4 * MIN_REPARSE_BYTES);
     }
 }
 

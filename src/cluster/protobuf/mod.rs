@@ -100,7 +100,7 @@ pub fn object<'de>(message: &'static Message, bytes: &'de [u8]) -> Encoded<'de> 
 impl Field {
     /// Returns an id for this field's schema. Equal bytes with equal ids decode to equal values, so
     /// the id is part of the decode cache key.
-    fn table(self) -> u64 {
+    fn schema_id(self) -> u64 {
         let address = match self {
             Self::Message(message) | Self::Inline(message) => std::ptr::from_ref(message).addr(),
             Self::List(value) | Self::Map(value) => std::ptr::from_ref(value).addr(),
@@ -130,7 +130,7 @@ impl<'de> Encoded<'de> {
     }
 
     /// Finds a field by linear search, for use on small messages.
-    fn part(self, number: u32) -> Result<Option<Payload<'de>>, Error> {
+    fn find_field(self, number: u32) -> Result<Option<Payload<'de>>, Error> {
         let mut rest = self.bytes()?;
         while !rest.is_empty() {
             let (found, payload) = field(&mut rest)?;
@@ -141,15 +141,15 @@ impl<'de> Encoded<'de> {
         Ok(None)
     }
 
-    fn part_text(self, number: u32) -> Result<&'de str, Error> {
-        match self.part(number)? {
+    fn string_field(self, number: u32) -> Result<&'de str, Error> {
+        match self.find_field(number)? {
             Some(Payload::Bytes(bytes)) => text(bytes),
             _ => Ok(""),
         }
     }
 
-    fn part_number(self, number: u32) -> Result<i64, Error> {
-        match self.part(number)? {
+    fn integer_field(self, number: u32) -> Result<i64, Error> {
+        match self.find_field(number)? {
             Some(Payload::Number(number)) => Ok(number.cast_signed()),
             _ => Ok(0),
         }
@@ -164,13 +164,13 @@ impl<'de> Deserializer<'de> for Encoded<'de> {
             Field::Text | Field::TextOrNone => visitor.visit_borrowed_str(text(self.bytes()?)?),
             Field::Number => visitor.visit_i64(self.number()?),
             Field::Flag => visitor.visit_bool(self.number()? != 0),
-            Field::Time => visitor.visit_i64(self.part_number(1)?),
-            Field::Quantity => visitor.visit_borrowed_str(self.part_text(1)?),
+            Field::Time => visitor.visit_i64(self.integer_field(1)?),
+            Field::Quantity => visitor.visit_borrowed_str(self.string_field(1)?),
             // Type 0 is an integer (`k8s.io/apimachinery/pkg/util/intstr`).
-            Field::IntOrText if self.part_number(1)? == 0 => {
-                visitor.visit_i64(self.part_number(2)?)
+            Field::IntOrText if self.integer_field(1)? == 0 => {
+                visitor.visit_i64(self.integer_field(2)?)
             }
-            Field::IntOrText => visitor.visit_borrowed_str(self.part_text(3)?),
+            Field::IntOrText => visitor.visit_borrowed_str(self.string_field(3)?),
             Field::Message(message) | Field::Inline(message) => visitor.visit_map(Fields {
                 message,
                 rest: self.bytes()?,
@@ -206,11 +206,11 @@ impl<'de> Deserializer<'de> for Encoded<'de> {
         visitor: V,
     ) -> Result<V::Value, Error> {
         match name {
-            super::shared::NAME => visitor.visit_seq(Parts { whole: self, given: 0 }),
+            super::shared::NAME => visitor.visit_seq(SharedParts { whole: self, given: 0 }),
             // Pass `nodeName` separately from the spec, so that pods on different nodes can share
             // one spec.
             super::objects::BOUND => {
-                let node = self.part(fields::NODE_NAME)?.unwrap_or(Payload::Bytes(&[]));
+                let node = self.find_field(fields::NODE_NAME)?.unwrap_or(Payload::Bytes(&[]));
                 let node = Encoded { value: Field::Text, payload: node };
                 visitor.visit_seq(SeqDeserializer::new([node, self].into_iter()))
             }
@@ -230,15 +230,15 @@ impl<'de> Deserializer<'de> for Encoded<'de> {
 
 thread_local! {
     /// A reusable buffer for cache keys.
-    static KEPT: Cell<Vec<u8>> = const { Cell::new(Vec::new()) };
+    static KEY_BUFFER: Cell<Vec<u8>> = const { Cell::new(Vec::new()) };
 }
 
-struct Parts<'de> {
+struct SharedParts<'de> {
     whole: Encoded<'de>,
     given: u8,
 }
 
-impl<'de> SeqAccess<'de> for Parts<'de> {
+impl<'de> SeqAccess<'de> for SharedParts<'de> {
     type Error = Error;
 
     fn next_element_seed<T: DeserializeSeed<'de>>(
@@ -247,13 +247,13 @@ impl<'de> SeqAccess<'de> for Parts<'de> {
     ) -> Result<Option<T::Value>, Error> {
         self.given += 1;
         match self.given {
-            1 => seed.deserialize(U64Deserializer::new(self.whole.value.table())),
+            1 => seed.deserialize(U64Deserializer::new(self.whole.value.schema_id())),
             2 => {
-                let mut kept = KEPT.take();
+                let mut kept = KEY_BUFFER.take();
                 kept.clear();
-                keep(self.whole.value, self.whole.bytes()?, &mut kept)?;
+                write_cache_key(self.whole.value, self.whole.bytes()?, &mut kept)?;
                 let result = seed.deserialize(BytesDeserializer::new(&kept));
-                KEPT.set(kept);
+                KEY_BUFFER.set(kept);
                 result
             }
             _ => seed.deserialize(self.whole),
@@ -264,7 +264,7 @@ impl<'de> SeqAccess<'de> for Parts<'de> {
 
 /// Appends a cache key for a value to `out`. The key has only the fields in the schema, so values
 /// that differ only in skipped fields get the same key.
-fn keep(value: Field, bytes: &[u8], out: &mut Vec<u8>) -> Result<(), Error> {
+fn write_cache_key(value: Field, bytes: &[u8], out: &mut Vec<u8>) -> Result<(), Error> {
     let (message, item) = match value {
         Field::Message(message) | Field::Inline(message) => (message, None),
         Field::List(item @ Field::Message(message)) => (*message, Some(item)),
@@ -287,12 +287,13 @@ fn keep(value: Field, bytes: &[u8], out: &mut Vec<u8>) -> Result<(), Error> {
         };
         match (value, payload) {
             (Field::Message(message), Payload::Bytes(volume))
-                if std::ptr::eq(*message, &raw const fields::VOLUME) && unread(volume)? => {}
+                if std::ptr::eq(*message, &raw const fields::VOLUME)
+                    && is_ignored_volume(volume)? => {}
             (Field::Message(_) | Field::Inline(_), Payload::Bytes(inner)) => {
                 out.extend_from_slice(&number.to_le_bytes());
                 let start = out.len();
                 out.extend_from_slice(&[0; 4]);
-                keep(*value, inner, out)?;
+                write_cache_key(*value, inner, out)?;
                 let length = (out.len() - start) as u32;
                 out[start..start + 4].copy_from_slice(&length.to_le_bytes());
             }
@@ -307,8 +308,8 @@ fn keep(value: Field, bytes: &[u8], out: &mut Vec<u8>) -> Result<(), Error> {
 
 /// Returns whether a volume has a type that no rule reads. Such volumes are left out of the cache
 /// key, because their names differ between pods.
-fn unread(volume: &[u8]) -> Result<bool, Error> {
-    let source = object(&fields::VOLUME, volume).part(2)?;
+fn is_ignored_volume(volume: &[u8]) -> Result<bool, Error> {
+    let source = object(&fields::VOLUME, volume).find_field(2)?;
     let Some(Payload::Bytes(mut source)) = source.filter(|source| *source != Payload::Bytes(&[]))
     else {
         return Ok(true);
@@ -417,8 +418,8 @@ impl<'de> MapAccess<'de> for Entries<'de> {
         }
         let (_, payload) = field(&mut self.rest)?;
         let entry = Encoded { value: self.value, payload };
-        self.next = Some(entry.part(2)?.unwrap_or(Payload::Bytes(&[])));
-        seed.deserialize(BorrowedStrDeserializer::new(entry.part_text(1)?)).map(Some)
+        self.next = Some(entry.find_field(2)?.unwrap_or(Payload::Bytes(&[])));
+        seed.deserialize(BorrowedStrDeserializer::new(entry.string_field(1)?)).map(Some)
     }
 
     fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, Error> {

@@ -29,7 +29,7 @@ pub fn number(bytes: &mut &[u8]) -> Option<u64> {
 /// Consumes one field, and returns its number and value. Returns `None` and consumes nothing if the
 /// field is incomplete.
 #[inline]
-pub fn begun<'de>(bytes: &mut &'de [u8]) -> Result<Option<(u32, Payload<'de>)>, Error> {
+pub fn try_field<'de>(bytes: &mut &'de [u8]) -> Result<Option<(u32, Payload<'de>)>, Error> {
     let mut rest = *bytes;
     let Some(key) = number(&mut rest) else { return Ok(None) };
     let id = u32::try_from(key >> 3).map_err(Error::custom)?;
@@ -57,5 +57,5 @@ pub fn begun<'de>(bytes: &mut &'de [u8]) -> Result<Option<(u32, Payload<'de>)>, 
 /// Consumes one field, and fails if it is incomplete.
 #[inline]
 pub fn field<'de>(bytes: &mut &'de [u8]) -> Result<(u32, Payload<'de>), Error> {
-    begun(bytes)?.ok_or_else(|| Error::custom("a field is cut off"))
+    try_field(bytes)?.ok_or_else(|| Error::custom("a field is cut off"))
 }
