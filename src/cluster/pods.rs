@@ -268,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn a_replacement_takes_the_place_of_its_pod() {
+    fn replacement_reuses_the_id_of_its_pod() {
         let first = listing([pod("a", 1), pod("a-b", 1), pod("web-0", 2), pod("x", 0)]);
         let mut next = first.clone();
         let new =
@@ -292,7 +292,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn pods_in_place_are_those_put_in_order_anew(
+        fn overlay_matches_a_rebuilt_listing(
             read in prop::collection::btree_map("[ab]{1,3}", 0..4_u8, 0..8),
             drains in prop::collection::vec((0..4_u8, prop::collection::vec(0..4_u8, 8)), 0..4),
             strays in prop::collection::btree_map("[ab]{1,2}[!+]{1,2}", 0..4_u8, 0..2),

@@ -391,7 +391,7 @@ mod tests {
     }
 
     #[test]
-    fn equal_values_are_held_once() {
+    fn equal_values_are_interned() {
         let words = |text: &str| -> Words { from_text(|| serde_json::from_str(text)).unwrap() };
         let first = words(r#"["shared", "once"]"#);
         assert!(same(&first, &words(r#"["shared", "once"]"#)));
@@ -404,7 +404,7 @@ mod tests {
     }
 
     #[test]
-    fn a_change_is_seen_by_nobody_else() {
+    fn mutation_copies_the_value() {
         let first = Words::new(vec!["changed".to_owned()]);
         let mut second = first.clone();
         second.push("later".to_owned());
@@ -413,7 +413,7 @@ mod tests {
     }
 
     #[test]
-    fn texts_that_never_come_again_are_not_kept() {
+    fn decode_cache_stays_small_for_unique_values() {
         for index in 0..20_000 {
             let text = format!(r#"["word {index}"]"#);
             let read: Words = from_text(|| serde_json::from_str(&text)).unwrap();

@@ -124,7 +124,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn is_sorted_and_the_last_value_stays() {
+    fn keys_are_sorted_and_last_duplicate_wins() {
         let map: TextMap<i64> = serde_json::from_str(r#"{"b": 1, "a": 2, "b": 3}"#).unwrap();
         assert_eq!(map, [("b".to_owned(), 3), ("a".to_owned(), 2)].into());
         assert_eq!(serde_json::to_string(&map).unwrap(), r#"{"a":2,"b":3}"#);
@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn a_list_is_no_map() {
+    fn list_is_rejected() {
         assert!(serde_json::from_str::<TextMap<i64>>("[]").is_err());
         assert!(serde_json::from_str::<TextMap<i64>>(r#"[["a", 1]]"#).is_err());
     }

@@ -282,7 +282,7 @@ mod tests {
     }
 
     #[test]
-    fn durations_are_kubectls() {
+    fn request_timeout_parses_like_kubectl() {
         let timeout = |text: &str| {
             parse(&format!("--request-timeout={text}")).map(|flags| flags.request_timeout.0)
         };

@@ -74,7 +74,7 @@ fn token(user: &AuthInfo) -> String {
 }
 
 #[test]
-fn the_current_context_and_the_asked_one() {
+fn context_flag_overrides_current_context() {
     let (dir, environment) = home(CONFIG);
     let found = resolved(&flags(), &environment);
     assert_eq!(found.context.as_deref(), Some("prod"));
@@ -100,7 +100,7 @@ fn the_current_context_and_the_asked_one() {
 }
 
 #[test]
-fn flags_override_as_kubectls_do() {
+fn flags_override_kubeconfig_like_kubectl() {
     let (_dir, environment) = home(CONFIG);
     let found = resolved(
         &ConnectionFlags { server: some("https://1.2.3.4"), token: some("given"), ..flags() },
@@ -189,7 +189,7 @@ fn the_first_of_several_files_wins() {
 }
 
 #[test]
-fn a_kubeconfig_that_is_not_there() {
+fn missing_kubeconfig_is_an_error() {
     let environment = Environment { home: Some("/nonexistent".into()), ..Environment::default() };
     let error = refused(&flags(), &environment);
     assert!(error.to_string().contains("/nonexistent/.kube/config"), "{error}");
@@ -210,7 +210,7 @@ fn a_kubeconfig_that_is_not_there() {
 }
 
 #[test]
-fn a_broken_kubeconfig_names_file_and_line_and_no_secret() {
+fn parse_error_shows_file_and_line_but_no_secret() {
     for text in [
         "clusters:\n- name: c\n  cluster: {server: [s3cret}\n",
         "users:\n- name: u\n  user:\n\ttoken: s3cret\n",
@@ -236,7 +236,7 @@ fn a_broken_kubeconfig_names_file_and_line_and_no_secret() {
 }
 
 #[test]
-fn names_that_do_not_exist() {
+fn undefined_kubeconfig_names_are_errors() {
     let (_dir, environment) = home(CONFIG);
     let error = refused(&ConnectionFlags { context: some("prdo"), ..flags() }, &environment);
     assert_eq!(error.hint().unwrap(), "did you mean \"prod\"?");
@@ -257,7 +257,7 @@ fn names_that_do_not_exist() {
 }
 
 #[test]
-fn an_odd_context_harms_no_other() {
+fn incomplete_context_does_not_break_other_contexts() {
     let odd = CONFIG.replace(
         "- name: dangling",
         "- name: bare\n- name: no-cluster\n  context: {user: admin, namespace: x}\n- name: \
@@ -274,7 +274,7 @@ fn an_odd_context_harms_no_other() {
 }
 
 #[test]
-fn a_token_file_comes_before_the_token_beside_it() {
+fn token_file_overrides_inline_token() {
     let beside = CONFIG.replace("{token: from-file}", "{token: beside, tokenFile: token}");
     let (dir, environment) = home(&beside);
     let path = dir.path().join(".kube/token");
@@ -297,7 +297,7 @@ fn a_token_file_comes_before_the_token_beside_it() {
 }
 
 #[test]
-fn whom_to_act_as_is_merged_by_field() {
+fn impersonation_flags_merge_per_field() {
     let acting = CONFIG.replace(
         "{token: from-file}",
         "{token: t, as: jane, as-groups: [dev], as-user-extra: {team: [a]}}",
@@ -321,7 +321,7 @@ fn whom_to_act_as_is_merged_by_field() {
 }
 
 #[test]
-fn preferences_are_kubectls() {
+fn kuberc_is_read_like_kubectl() {
     let (dir, environment) = home(CONFIG);
     let read = |text: &str| {
         write(&dir, ".kube/kuberc", text);
@@ -370,7 +370,7 @@ fn preferences_are_kubectls() {
 }
 
 #[test]
-fn renewed_tokens_are_kept_beside_what_else_the_file_says() {
+fn saving_refreshed_tokens_preserves_other_fields() {
     let dir = TempDir::new().unwrap();
     let text = "apiVersion: v1\nkind: Config\nours: {a: 1}\nclusters:\n- name: c\n  cluster: {server: 'https://h', later: x}\n\
                 contexts:\n- name: odd\n  context: {namespace: '0123', ours: yes}\nusers:\n- name: other\n  user: {token: '1e5'}\n\
@@ -419,7 +419,7 @@ fn a_pod_uses_its_service_account() {
 }
 
 #[test]
-fn proxies_of_the_environment_are_gos() {
+fn proxy_variables_follow_go_rules() {
     let environment = |no_proxy: &str| Environment {
         https_proxy: some("proxy:3128"),
         http_proxy: some("socks5://plain:1080"),
@@ -468,7 +468,7 @@ fn passwords_and_control_characters_are_not_shown() {
 }
 
 #[test]
-fn tokens_are_made_fit_to_be_sent() {
+fn tokens_are_trimmed_and_validated() {
     let nowhere = Environment::default();
     let to =
         |token: &str| ConnectionFlags { server: some("https://h"), token: some(token), ..flags() };
@@ -492,7 +492,7 @@ fn tokens_are_made_fit_to_be_sent() {
 }
 
 #[tokio::test]
-async fn odd_addresses_are_errors() {
+async fn invalid_server_urls_are_errors() {
     for server in [
         "https://",
         "https:///x",
@@ -634,7 +634,7 @@ fn to(server: String) -> ConnectionFlags {
 }
 
 #[tokio::test]
-async fn nobody_there() {
+async fn unreachable_server_is_reported() {
     let nowhere = Environment::default();
     for scheme in ["http", "https"] {
         let server = format!("{scheme}://127.0.0.1:{}", closed_port());
@@ -668,7 +668,7 @@ async fn nobody_there() {
 }
 
 #[tokio::test]
-async fn certificates() {
+async fn server_certificates_are_verified() {
     let dir = TempDir::new().unwrap();
     let nowhere = Environment::default();
     let server = tls_server("localhost", false, VERSION);
@@ -742,7 +742,7 @@ async fn certificates() {
 }
 
 #[tokio::test]
-async fn who_we_are_is_sent() {
+async fn credentials_are_sent() {
     let server = tls_server("localhost", false, VERSION);
     let flags = ConnectionFlags {
         insecure_skip_tls_verify: true,
@@ -767,7 +767,7 @@ async fn who_we_are_is_sent() {
 }
 
 #[tokio::test]
-async fn an_expired_token() {
+async fn rejected_token_is_reported() {
     let server = tls_server("localhost", false, UNAUTHORIZED);
     let url = format!("https://127.0.0.1:{}", server.port);
     let flags =
@@ -787,7 +787,7 @@ async fn an_expired_token() {
 }
 
 #[tokio::test]
-async fn a_plugin_that_is_missing_or_fails() {
+async fn missing_or_failing_plugin_is_reported() {
     let (_dir, environment) = home(CONFIG);
     let error =
         failure(&ConnectionFlags { context: some("development"), ..flags() }, &environment).await;
@@ -828,7 +828,7 @@ fn with_plugin(port: u16, script: &str) -> String {
 }
 
 #[tokio::test]
-async fn client_certificates() {
+async fn client_certificates_are_presented() {
     let key = rcgen::KeyPair::generate().unwrap();
     let certificate = rcgen::CertificateParams::new(vec!["client".to_owned()])
         .unwrap()
@@ -869,7 +869,7 @@ async fn client_certificates() {
 }
 
 #[tokio::test]
-async fn proxies_that_fail() {
+async fn proxy_failures_are_reported() {
     let config = |proxy: String| {
         home(&format!(
             "current-context: x\nclusters:\n- name: x\n  cluster: {{server: 'https://api.invalid:6443', insecure-skip-tls-verify: true, proxy-url: '{proxy}'}}\n\
@@ -900,7 +900,7 @@ async fn proxies_that_fail() {
 }
 
 #[tokio::test]
-async fn something_else_answers() {
+async fn non_kubernetes_endpoint_is_reported() {
     let nowhere = Environment::default();
     for answer in [
         "HTTP/1.1 200 OK\r\nContent-Type: text/html\r\nConnection: close\r\n\r\n<html>",

@@ -119,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn one_owner_may_be_gone_where_the_rest_was_captured_but_not_all() {
+    fn thorough_capture_tolerates_one_missing_daemon_set() {
         let lacking = |sets: &[&str]| {
             let mut objects = Listings::default();
             objects.cover(Kind::PriorityClass, Scope::Cluster, Ok(()));

@@ -45,7 +45,7 @@ fn fault(content: impl AsRef<[u8]>) -> String {
 }
 
 #[test]
-fn yaml_in_every_shape() {
+fn reads_all_yaml_layouts() {
     assert_eq!(pods(&load(POD).unwrap()), ["x/a"]);
     let several = format!(
         "# first\n---\n---\n{POD}\n# end\n---\n# nothing\n---\n{}...\n---\nnull\n--- # a \
@@ -73,7 +73,7 @@ fn yaml_in_every_shape() {
 }
 
 #[test]
-fn json_in_every_shape() {
+fn reads_all_json_layouts() {
     let pod = |name: &str| {
         format!(
             r#"{{"kind":"Pod","apiVersion":"v1","metadata":{{"name":"{name}","namespace":"x\"}}]"}}}}"#
@@ -121,7 +121,7 @@ fn json_in_every_shape() {
 }
 
 #[test]
-fn utf_16_is_read_with_its_mark_and_without() {
+fn reads_utf_16_with_and_without_bom() {
     let json = r#"{"kind":"Pod","apiVersion":"v1","metadata":{"name":"a","namespace":"x","labels":{"a":"größer 🙂"}}}"#;
     let long = json.replace("größer", &"größer".repeat(200_000));
     for text in [POD, json, &long] {
@@ -137,7 +137,7 @@ fn utf_16_is_read_with_its_mark_and_without() {
 }
 
 #[test]
-fn what_was_appended_is_read() {
+fn reads_concatenated_kubectl_output() {
     let list = |kind: &str, name: &str| {
         format!(
             "apiVersion: v1\nitems:\n- apiVersion: v1\n  kind: {kind}\n  metadata: {{name: \
@@ -223,7 +223,7 @@ fn a_dump_is_read_without_its_logs() {
 }
 
 #[test]
-fn what_a_chat_or_an_old_editor_left_is_named() {
+fn errors_name_paste_and_encoding_artifacts() {
     insta::assert_snapshot!(fault(b"apiVersion: v1\nkind: Pod\nmetadata: {name: a, annotations: {a: \
         gr\xf6\xdfer}}\n"), @r#"
     cannot read in.yaml, line 3, column 40: neither YAML nor JSON: the byte 0xf6 is not text in UTF-8
@@ -289,7 +289,7 @@ fn what_a_chat_or_an_old_editor_left_is_named() {
 }
 
 #[test]
-fn the_excerpt_is_of_the_place() {
+fn excerpt_shows_the_error_position() {
     let pod = r#"{"apiVersion":"v1","kind":"Pod","metadata":{"name":"a"}}"#;
     insta::assert_snapshot!(fault(format!(r#"{{"apiVersion":"v1","kind":"List","items":[{pod}}}"#)), @r#"
     cannot read in.yaml, line 1, column 99: expected `,` or `]`, found `}`
@@ -323,7 +323,7 @@ fn the_excerpt_is_of_the_place() {
 }
 
 #[test]
-fn files_that_contradict_themselves() {
+fn inconsistent_files_are_detected() {
     let whole = |text: &str| {
         let snapshot = claimed(text);
         assert_eq!(snapshot.complete, snapshot.contradiction.is_none());
@@ -376,7 +376,7 @@ fn files_that_contradict_themselves() {
 }
 
 #[test]
-fn of_an_object_given_twice_the_last_stays() {
+fn last_duplicate_object_wins() {
     let snapshot =
         load(format!("{POD}spec: {{nodeName: one}}\n---\n{POD}spec: {{nodeName: two}}\n")).unwrap();
     assert_eq!(snapshot.pods.seen().len(), 1);
@@ -459,7 +459,7 @@ fn fields_may_be_missing_null_or_unknown() {
 }
 
 #[test]
-fn pods_of_one_namespace_do_not_tell_what_a_node_has() {
+fn pods_of_one_namespace_do_not_cover_a_node() {
     let node = "---\n{apiVersion: v1, kind: Node, metadata: {name: n}, status: {nodeInfo: \
         {containerRuntimeVersion: 'containerd://2.0.1'}}}\n";
     let pod = |namespace: &str| {
@@ -515,7 +515,7 @@ fn listed(more: &str) -> String {
 }
 
 #[test]
-fn a_list_of_one_namespace_is_no_list_of_all() {
+fn single_namespace_list_does_not_cover_the_cluster() {
     let set =
         "{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: r, namespace: kube-system}}";
     let elsewhere =
@@ -534,7 +534,7 @@ fn a_list_of_one_namespace_is_no_list_of_all() {
 }
 
 #[test]
-fn budgets_of_one_namespace_are_supposed_to_be_all() {
+fn pdbs_from_one_namespace_are_assumed_complete() {
     let budget =
         "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: b, namespace: app}}";
     let supposed = |text: &str| {
@@ -554,14 +554,14 @@ fn budgets_of_one_namespace_are_supposed_to_be_all() {
 }
 
 #[test]
-fn a_list_without_its_end_is_cut() {
+fn truncated_list_is_an_error() {
     let text =
         fault("apiVersion: v1\nitems:\n- {apiVersion: v1, kind: Pod, metadata: {name: p}}\n");
     assert!(text.contains("the input is cut"), "{text}");
 }
 
 #[test]
-fn what_is_absent_was_not_read() {
+fn absent_kinds_count_as_not_read() {
     let snapshot = load(format!(
         "{POD}---\napiVersion: v1\nkind: NodeList\nitems: []\n---\napiVersion: apps/v1\nkind: \
             DeploymentList\n"
@@ -585,7 +585,7 @@ fn what_is_absent_was_not_read() {
 }
 
 #[test]
-fn an_item_that_says_what_it_is_is_that_whatever_its_list_says() {
+fn item_kind_overrides_list_kind() {
     let read = load(
         r#"{"kind":"PodList","apiVersion":"v1","items":[{"metadata":{"name":"a","namespace":"x"}},
         {"apiVersion":"policy/v1","kind":"PodDisruptionBudget","metadata":{"name":"b","namespace":"x"}}]}"#,
@@ -595,7 +595,7 @@ fn an_item_that_says_what_it_is_is_that_whatever_its_list_says() {
 }
 
 #[test]
-fn files_without_the_priority_classes_of_every_cluster_do_not_tell_which_classes_there_are() {
+fn classes_are_not_read_without_built_in_priority_classes() {
     let file = |text: &str| {
         let file = tempfile::NamedTempFile::new().unwrap();
         fs::write(file.path(), text).unwrap();
@@ -616,7 +616,7 @@ fn files_without_the_priority_classes_of_every_cluster_do_not_tell_which_classes
 }
 
 #[test]
-fn a_directory_is_read_in_order_and_below() {
+fn directories_are_read_recursively_in_order() {
     let directory = TempDir::new().unwrap();
     let path = |name: &str| directory.path().join(name);
     fs::create_dir(path("a")).unwrap();
@@ -660,7 +660,7 @@ fn a_pipe_is_read_as_a_stream() {
 
 #[cfg(unix)]
 #[test]
-fn a_file_that_may_not_be_read() {
+fn unreadable_file_is_an_error() {
     use std::os::unix::fs::PermissionsExt as _;
     let directory = TempDir::new().unwrap();
     let path = directory.path().join("secret.yaml");
@@ -675,7 +675,7 @@ fn a_file_that_may_not_be_read() {
 }
 
 #[test]
-fn wrong_types_name_object_field_and_place() {
+fn type_errors_name_object_field_and_position() {
     insta::assert_snapshot!(fault(format!("---\n{POD}---\napiVersion: v1\nkind: Pod\nmetadata:\n  name: b\n  namespace: x\nspec:\n  containers:\n  - name: c\n    ports:\n    - hostPort: http\n")), @r#"
     cannot read in.yaml, line 15, column 17 (document 2): Pod x/b: spec.containers[0].ports[0].hostPort: expected a whole number, found the text "http"
       15 |     - hostPort: http
@@ -735,7 +735,7 @@ fn wrong_types_name_object_field_and_place() {
 }
 
 #[test]
-fn broken_inputs_say_where_and_why() {
+fn invalid_inputs_report_position_and_cause() {
     insta::assert_snapshot!(fault("Error from server (Forbidden): pods is forbidden\n"), @r#"
     cannot read in.yaml, line 1, column 1: no apiVersion and no kind: not a Kubernetes object
       1 | Error from server (Forbidden): pods is forbidden
@@ -865,7 +865,7 @@ fn broken_inputs_say_where_and_why() {
 }
 
 #[test]
-fn no_list_is_lost_for_how_its_items_are_spelt() {
+fn escaped_items_key_never_drops_a_list() {
     let list = r#"{"apiVersion": "v1", "kind": "PodList", "\u0069tems": [{}]}"#;
     assert_eq!(load(list).unwrap().pods.seen().len(), 1);
     // Pad the input, so that it is too long for the YAML fallback.
@@ -874,7 +874,7 @@ fn no_list_is_lost_for_how_its_items_are_spelt() {
 }
 
 #[test]
-fn what_is_no_text() {
+fn binary_input_is_rejected() {
     insta::assert_snapshot!(fault(b"\x7fELF\x02\x01\x01\x00\x00\x00\x80"), @r#"
     cannot read in.yaml, line 1, column 8: neither YAML nor JSON: the byte 0x00 is not text in UTF-8
     hint: give manifests as text, such as `kubectl get … -o yaml` prints
@@ -917,7 +917,7 @@ fn what_is_no_text() {
 }
 
 #[test]
-fn bombs_end_at_once() {
+fn alias_and_nesting_bombs_fail_fast() {
     let mut aliases =
         "apiVersion: v1\nkind: Pod\nmetadata:\n  a0: &a0 [x, x, x, x, x, x, x, x, x]\n".to_owned();
     for level in 1..30 {
@@ -964,7 +964,7 @@ fn bombs_end_at_once() {
 }
 
 #[test]
-fn over_the_limits() {
+fn size_limits_are_enforced() {
     let limits = Limits { yaml: 100, json: 200, object: 80 };
     let pod = |name: &str| {
         format!("{{\"kind\":\"Pod\",\"apiVersion\":\"v1\",\"metadata\":{{\"name\":\"{name}\"}}}}\n")
@@ -1057,7 +1057,7 @@ fn pod_list(items: &[String]) -> String {
 }
 
 #[test]
-fn a_capture_of_some_pods_is_not_taken_for_all() {
+fn partial_pod_captures_are_detected() {
     let reach = |text: &str, complete: bool| {
         let snapshot = if complete { claimed(text) } else { load(text).unwrap() };
         snapshot.pods.on_node("n").map(Iterator::count).map_err(|missing| missing.reason)
@@ -1102,7 +1102,7 @@ fn a_capture_of_some_pods_is_not_taken_for_all() {
 }
 
 #[test]
-fn a_dump_is_whole_whichever_namespace_is_empty() {
+fn dump_with_an_empty_namespace_is_complete() {
     let events = "{apiVersion: v1, kind: EventList, items: []}";
     let empty = pod_list(&[]);
     let full = pod_list(&[daemon("dns", "n"), daemon("dns", "m")]);
@@ -1117,7 +1117,7 @@ fn a_dump_is_whole_whichever_namespace_is_empty() {
 }
 
 #[test]
-fn the_last_line_of_a_dump_and_lists_of_old_ones() {
+fn recognizes_dump_trailer_and_old_dump_format() {
     let pods = r#"{"apiVersion": "v1", "kind": "PodList", "items": [{"metadata": {"name": "a"}}]}"#;
     for text in [
         format!("{pods}\nCluster info dumped to standard output\n"),
@@ -1134,7 +1134,7 @@ fn pods_of(text: &str) -> usize {
 }
 
 #[test]
-fn a_folder_may_hold_other_things() {
+fn unrelated_files_in_a_directory_are_skipped() {
     let directory = TempDir::new().unwrap();
     let write = |name: &str, text: &str| fs::write(directory.path().join(name), text).unwrap();
     write("pods.yaml", POD);
@@ -1151,7 +1151,7 @@ fn a_folder_may_hold_other_things() {
 }
 
 #[test]
-fn lines_above_a_dump_are_passed_over() {
+fn comments_above_a_dump_are_skipped() {
     let pods = r#"{"apiVersion": "v1", "kind": "PodList", "items": [{"metadata": {"name": "a"}}]}"#;
     // Only the logs contain invalid UTF-8, and only the JSON reader tolerates it.
     let dump = [b"# kubectl cluster-info dump\n\n".to_vec(), dump(&["app"], false)].concat();
@@ -1161,7 +1161,7 @@ fn lines_above_a_dump_are_passed_over() {
 }
 
 #[test]
-fn a_list_of_several_namespaces_is_whole_whatever_events_lie_beside_it() {
+fn multi_namespace_list_is_complete_despite_event_lists() {
     let events = "{apiVersion: v1, kind: EventList, items: []}";
     let pods = pod_list(&[daemon("dns", "n"), daemon("sdn", "m")]);
     assert_eq!(load(captured(&[events, &pods])).unwrap().pods.all().unwrap().len(), 2);

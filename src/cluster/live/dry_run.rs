@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_refusal_means_for_later() {
+    fn refusals_are_classified() {
         let tried = |status: u16, budget: bool, message: &str| {
             classify_refusal(&Refusal {
                 status: StatusCode::from_u16(status).unwrap(),

@@ -160,7 +160,7 @@ async fn pages_are_followed_to_the_last() {
 }
 
 #[tokio::test]
-async fn a_page_that_ends_early_is_asked_for_again() {
+async fn truncated_page_is_retried() {
     let page = |path: &str| match path.split_once("continue=p").map_or("0", |(_, page)| page) {
         "7" => pods(&["pod-7"], ""),
         page => pods(&[&format!("pod-{page}")], &format!("p{}", page.parse::<u32>().unwrap() + 1)),
@@ -188,7 +188,7 @@ async fn a_page_that_ends_early_is_asked_for_again() {
 }
 
 #[tokio::test]
-async fn scopes_and_selectors_are_asked_for() {
+async fn requests_carry_scope_and_selector() {
     let (reader, asked) = server(|_, _| pods(&["a"], ""));
     let node = Scope::Node("cp-1".to_owned());
     let list = reader.list(Kind::Pod, &node, None).await.unwrap();
@@ -209,7 +209,7 @@ async fn scopes_and_selectors_are_asked_for() {
 }
 
 #[tokio::test]
-async fn a_list_of_everything_replaces_what_was_read_of_a_part() {
+async fn cluster_wide_list_replaces_partial_lists() {
     let (reader, _) = server(|_, path| match path.contains("fieldSelector") {
         true => pods(&["a", "gone"], ""),
         false => pods(&["a", "new"], ""),
@@ -224,7 +224,7 @@ async fn a_list_of_everything_replaces_what_was_read_of_a_part() {
 }
 
 #[tokio::test]
-async fn a_refused_credential_ends_the_run() {
+async fn rejected_credentials_are_fatal() {
     let (reader, _) = server(|_, _| status(401, "Unauthorized"));
     match list(&reader).await {
         Err(ListError::Connect(error @ ConnectError::Unauthorized { .. })) => {
@@ -249,7 +249,7 @@ async fn a_refused_credential_ends_the_run() {
 }
 
 #[tokio::test]
-async fn impersonation_that_is_refused_ends_the_run_unless_some_of_it_is_allowed() {
+async fn denied_impersonation_is_fatal_unless_some_list_succeeds() {
     let no = || status(403, "forbidden: User 'b' cannot impersonate-on:user-info:get");
     let wanted = [(Kind::Node, Scope::Cluster), (Kind::Pod, Scope::Cluster)];
     let (reader, _) = server(move |_, _| no());
@@ -289,7 +289,7 @@ async fn a_forbidden_list_is_not_an_empty_one() {
 }
 
 #[tokio::test]
-async fn only_what_no_version_of_its_group_has_is_empty() {
+async fn not_found_means_empty_only_if_no_version_serves_the_kind() {
     const OTHER: &str = r#"{"name":"podsecuritypolicies"}"#;
     const WANTED: &str = r#"{"name":"poddisruptionbudgets"}"#;
     let discovery = |groups: &'static str, resources: &'static [(&'static str, &'static str)]| {
@@ -337,7 +337,7 @@ async fn only_what_no_version_of_its_group_has_is_empty() {
 }
 
 #[tokio::test]
-async fn an_expired_list_begins_anew() {
+async fn expired_list_is_restarted() {
     let (reader, asked) = server(|index, _| match index {
         0 => pods(&["gone"], "t1"),
         1 => status(410, "too old"),
@@ -358,7 +358,7 @@ async fn an_expired_list_begins_anew() {
 }
 
 #[tokio::test]
-async fn a_busy_server_is_asked_again_when_it_says() {
+async fn retry_after_is_honored() {
     let (reader, _) = server(|index, _| match index {
         0 => {
             let (code, mut headers, body) = status(429, "too many requests");
@@ -386,7 +386,7 @@ async fn a_busy_server_is_asked_again_when_it_says() {
 }
 
 #[tokio::test]
-async fn a_server_error_is_asked_again_but_not_for_ever() {
+async fn server_errors_are_retried_up_to_a_limit() {
     let (reader, _) =
         server(|index, _| if index < 2 { status(500, "etcd") } else { pods(&["a"], "") });
     assert_eq!(names(&reader).await, ["a"]);
@@ -405,7 +405,7 @@ async fn a_bad_request_is_not_repeated() {
 }
 
 #[tokio::test]
-async fn garbage_is_no_list() {
+async fn malformed_list_is_rejected() {
     for (body, said) in [
         ("", "ends after 0"),
         ("{", "ends after 0"),
@@ -442,7 +442,7 @@ async fn garbage_is_no_list() {
 }
 
 #[tokio::test]
-async fn a_web_page_is_no_list() {
+async fn html_response_is_rejected() {
     let page = || {
         (200, vec![("content-type", "text/html; charset=utf-8")], "<html>log in</html>".to_owned())
     };
@@ -459,7 +459,7 @@ async fn a_web_page_is_no_list() {
 }
 
 #[tokio::test]
-async fn a_list_without_end_ends() {
+async fn endless_list_is_aborted() {
     let (reader, asked) = server(|_, _| pods(&[], "again"));
     assert!(failure(&reader).await.contains("repeats"));
     assert_eq!(asked.lock().unwrap().len(), 2);
@@ -468,7 +468,7 @@ async fn a_list_without_end_ends() {
 }
 
 #[tokio::test]
-async fn missing_null_and_unknown_fields_are_taken_as_the_server_takes_them() {
+async fn missing_null_and_unknown_fields_are_accepted() {
     let (reader, _) = server(|_, _| {
         text(
             r#" {"unknown": [1, {"items": [2]}, "x"], "items": [ {}, {"metadata": null, "spec": null, "new": {"a": [1.5e3, true]}},
@@ -484,7 +484,7 @@ async fn missing_null_and_unknown_fields_are_taken_as_the_server_takes_them() {
 }
 
 #[test]
-fn a_page_decodes_alike_however_it_is_cut() {
+fn json_decoding_ignores_chunk_boundaries() {
     let body = r#"{"kind":"PodList","n":-12.5e+1,"w":true,"items":[{"metadata":{"name":"é\u00e9\""}, "x":[-1.5E-7, "\ud83d\ude00\n", null]},
         {"spec":{"priority":12}}],"metadata":{"continue":"t"}}"#;
     for step in 1..body.len() {
@@ -506,7 +506,7 @@ fn a_page_decodes_alike_however_it_is_cut() {
 }
 
 #[test]
-fn a_binary_page_decodes_alike_however_it_is_cut() {
+fn protobuf_decoding_ignores_chunk_boundaries() {
     let pods = [json!({"metadata": {"name": "é"}}), json!({"spec": {"priority": 12}}), json!({})]
         .map(|pod| binary::object(&POD, &pod));
     let body = page("PodList", "t", &[&pods[0], &pods[1], &pods[2]]);
@@ -530,7 +530,7 @@ fn a_binary_page_decodes_alike_however_it_is_cut() {
 }
 
 #[test]
-fn a_binary_answer_that_is_no_list_of_pods_is_refused() {
+fn protobuf_response_must_be_a_pod_list() {
     let decoded = |bytes: &[u8]| {
         let mut decoder = ListDecoder::new(Kind::Pod);
         decoder.take(&copied(bytes)).map_err(Fault::Malformed)?;
@@ -554,7 +554,7 @@ fn a_binary_answer_that_is_no_list_of_pods_is_refused() {
 }
 
 #[tokio::test]
-async fn pods_are_asked_for_in_binary_and_refused_in_it_too() {
+async fn pod_requests_and_their_errors_use_protobuf() {
     let bytes = |bytes: Vec<u8>| -> Body { Body::from(bytes) };
     let service = tower::service_fn(move |request: Request<Body>| {
         let accepted = request.headers()["accept"].to_str().unwrap();
@@ -581,7 +581,7 @@ async fn pods_are_asked_for_in_binary_and_refused_in_it_too() {
 }
 
 #[test]
-fn the_text_kept_is_bounded() {
+fn decoder_buffer_is_bounded() {
     let mut decoder = ListDecoder::new(Kind::Pod);
     decoder.take(&copied(br#"{"kind":"PodList","items":[{"metadata":{"name":""#)).unwrap();
     let chunk = Bytes::from(vec![b'x'; 1 << 20]);
@@ -598,7 +598,7 @@ fn the_text_kept_is_bounded() {
 }
 
 #[tokio::test]
-async fn the_servers_clock_and_version_are_known() {
+async fn server_time_and_version_are_recorded() {
     let (reader, _) = server(|_, _| {
         (
             200,
@@ -615,7 +615,7 @@ async fn the_servers_clock_and_version_are_known() {
 }
 
 #[tokio::test]
-async fn a_cut_connection_is_noticed() {
+async fn dropped_connection_is_detected() {
     let whole = r#"{"kind":"PodList","metadata":{},"items":[{}]}"#;
     let head = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n";
     for answer in [
@@ -638,7 +638,7 @@ async fn a_cut_connection_is_noticed() {
 }
 
 #[tokio::test]
-async fn a_silent_server_and_a_body_without_end_end_in_time() {
+async fn silent_server_and_endless_body_time_out() {
     let head = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 1000\r\n\r\n";
     for (answer, connect) in
         [(String::new(), true), (format!("{head}{{\"kind\":\"PodList\",\"items\":[{{}}"), false)]

@@ -143,7 +143,7 @@ fn fields_are_in_the_order_of_their_numbers() {
 
 proptest! {
     #[test]
-    fn no_bytes_are_too_strange(bytes in prop::collection::vec(any::<u8>(), 0..200), at in any::<prop::sample::Index>()) {
+    fn arbitrary_bytes_do_not_panic(bytes in prop::collection::vec(any::<u8>(), 0..200), at in any::<prop::sample::Index>()) {
         let _ = Pod::deserialize(object(&POD, &bytes));
         let mut pod = encode::object(&POD, &whole(&POD));
         let at = at.index(pod.len());

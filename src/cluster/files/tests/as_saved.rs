@@ -29,7 +29,7 @@ fn unread(snapshot: &Snapshot, kind: Kind) -> Option<Reason> {
 }
 
 #[test]
-fn a_list_may_have_no_frame() {
+fn reads_bare_array_of_objects() {
     let items = r#"[{"metadata": {"name": "p", "namespace": "x"}, "spec": {"containers": []}},
         {"metadata": {"name": "n"}, "status": {"nodeInfo": {}}},
         {"metadata": {"name": "b", "namespace": "x"}, "spec": {"minAvailable": 1}},
@@ -46,7 +46,7 @@ fn a_list_may_have_no_frame() {
 }
 
 #[test]
-fn a_cut_file_is_cut_in_a_folder_too() {
+fn truncated_file_in_a_directory_is_an_error() {
     let directory = TempDir::new().unwrap();
     let whole = list(NODES);
     fs::write(directory.path().join("all.yaml"), whole.strip_suffix("kind: List\n").unwrap())
@@ -56,7 +56,7 @@ fn a_cut_file_is_cut_in_a_folder_too() {
 }
 
 #[test]
-fn a_folder_may_hold_custom_resources_that_cannot_be_read() {
+fn unparsable_custom_resources_in_a_directory_are_skipped() {
     let directory = TempDir::new().unwrap();
     let write = |name: &str, text: &str| fs::write(directory.path().join(name), text).unwrap();
     write("apis.json", r#"[{"kind": "APIResourceList", "groupVersion": "v1"}]"#);
@@ -70,7 +70,7 @@ fn a_folder_may_hold_custom_resources_that_cannot_be_read() {
 }
 
 #[test]
-fn a_page_of_a_list_is_none() {
+fn single_page_of_a_list_is_rejected() {
     for metadata in [r#""continue": "x""#, r#""remainingItemCount": 7"#] {
         let text = format!(
             r#"{{"kind": "PodList", "apiVersion": "v1", "metadata": {{{metadata}}}, "items": []}}"#
@@ -80,7 +80,7 @@ fn a_page_of_a_list_is_none() {
 }
 
 #[test]
-fn pods_are_missing_of_which_others_tell() {
+fn missing_pods_are_detected_from_other_objects() {
     let lacks = |more: &str| unread(&claimed(&list(&format!("{NODES}{more}"))), Kind::Pod);
     let daemons = pod("d1", "a", ("DaemonSet", "d")) + &pod("d3", "c", ("DaemonSet", "d"));
     let web = pod("w1", "b", ("ReplicaSet", "web-5d"));
@@ -108,7 +108,7 @@ fn pods_without_a_status_are_ready() {
 }
 
 #[test]
-fn pods_name_their_nodes_where_none_was_captured() {
+fn nodes_are_inferred_from_pods() {
     for complete in [false, true] {
         let file = tempfile::NamedTempFile::new().unwrap();
         fs::write(file.path(), format!("{POD}spec: {{nodeName: n}}\n")).unwrap();
@@ -121,7 +121,7 @@ fn pods_name_their_nodes_where_none_was_captured() {
 }
 
 #[test]
-fn old_servers_named_the_same_kinds_otherwise() {
+fn accepts_legacy_api_groups() {
     let text = "apiVersion: extensions/v1beta1\nkind: Deployment\nmetadata: {name: a, namespace: \
         x, ownerReferences: [{apiVersion: extensions/v1beta1, kind: Deployment, name: b}]}\n";
     let snapshot = load(text).unwrap();
