@@ -37,12 +37,23 @@ fn may_import(from: &str, to: &str) -> bool {
     }
 }
 
+/// Returns whether the parent module declares the file or folder at `path` under `#[cfg(test)]`.
+fn is_test_module(path: &Path) -> bool {
+    let folder = path.parent().unwrap();
+    let parent = fs::read_to_string(folder.join("mod.rs"))
+        .or_else(|_| fs::read_to_string(folder.with_extension("rs")))
+        .unwrap_or_default();
+    let declaration = format!("mod {};", path.file_stem().unwrap().display());
+    let mut test_items = parent.split("#[cfg(test)]\n").skip(1);
+    test_items.any(|item| item.lines().next().is_some_and(|line| line.ends_with(&declaration)))
+}
+
 /// Returns the Rust files below `folder`, except test modules.
 fn source_files(folder: &Path) -> Vec<PathBuf> {
     let mut files = Vec::new();
     for entry in fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();
-        if path.file_stem().is_some_and(|stem| stem == "tests" || stem == "testing") {
+        if is_test_module(&path) {
             continue;
         }
         if path.is_dir() {
