@@ -286,8 +286,13 @@ fn with_standby(objects: &[Value], set: usize) -> Vec<Value> {
     objects
 }
 
+/// The number of cases for each property. CI sets `ALL=1`.
+fn cases() -> u32 {
+    if std::env::var_os("ALL").is_some_and(|value| value == "1") { 96 } else { 24 }
+}
+
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 96, failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: cases(), failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
     fn the_order_changes_nothing(cluster: Index, node: Index, force: bool, keys in prop::collection::vec(any::<u32>(), 300)) {
