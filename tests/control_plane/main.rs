@@ -5,6 +5,7 @@
 mod advice;
 mod api;
 mod authority;
+mod changes;
 mod cluster;
 mod compare;
 mod components;
@@ -66,6 +67,7 @@ fn main() {
         (maintenance::MAINTENANCE, maintenance::play),
         (interrupted::INTERRUPTED, interrupted::play),
         (connection::CONNECTION, connection::play),
+        (changes::CHANGES, changes::play),
         (dry_runs::DRY_RUNS, dry_runs::play),
         (in_cluster::IN_CLUSTER, in_cluster::play),
         (plan::PLAN, plan::play),
@@ -102,7 +104,7 @@ fn main() {
         .chain([random::selftest(), outcome::selftest()])
         .chain(rights::trials())
         .chain([maintenance::trial(), interrupted::trial(), connection::trial()])
-        .chain([dry_runs::trial(), in_cluster::trial(), plan::trial()])
+        .chain([changes::trial(), dry_runs::trial(), in_cluster::trial(), plan::trial()])
         .chain(advice::trials())
         .chain(drainers::trials())
         .chain(real_drainers::trials());

@@ -7,21 +7,20 @@ use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::files;
 use crate::cluster::input_error::InputError;
 use crate::cluster::kinds::Kind;
-use crate::cluster::snapshot::{Assumed, NotRead, Reason, Snapshot};
+use crate::cluster::snapshot::{NotRead, Reason, Snapshot};
 use crate::document::accepted::Accepted;
 use crate::document::finding::Verdict;
 use crate::document::kubectl::Kubectl;
 use crate::gpustack::install::{self, Found};
 use crate::gpustack::serving;
 use crate::inference;
-use crate::remediation::what_if;
 use crate::render::changes::Compared;
 use crate::render::page::{Page, Report};
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{FailOn, OutputFlags, SourceFlags};
 use crate::commands::common::rights::{self, Rights};
-use crate::commands::common::{installs, metrics, output, since, watch};
+use crate::commands::common::{installs, metrics, output, since, watch, with};
 use crate::commands::reading;
 
 /// What the way to an answer needs to know of the flags.
@@ -200,6 +199,7 @@ pub async fn once<Q: Question>(
     chosen: &mut Chosen,
 ) -> Result<(Q::Document, Verdict), Failure> {
     let Given { source, with, .. } = question.given();
+    with::check_stdin(source, with)?;
     let snapshot = match (source.filename.is_empty(), with.is_empty()) {
         (true, true) => question.read(connection).await?,
         // On what a changed cluster hangs is not known before.
@@ -231,40 +231,10 @@ pub fn assess<Q: Question>(
     let mut judge = |snapshot: &Snapshot| judge(question, snapshot, connection, request, chosen);
     let (document, verdict) = match with.is_empty() {
         true => judge(&snapshot)?,
-        false => with_changes(&snapshot, with, if Q::FORETELLS { DRAWS } else { 1 }, judge)?,
+        false => with::evaluate(&snapshot, with, connection, Q::FORETELLS, judge)?,
     };
     proven(contradiction, verdict)?;
     Ok((document, verdict))
-}
-
-/// In so many placements of its pods a changed cluster has to be safe.
-const DRAWS: usize = 8;
-
-/// The answer for the changed cluster. It is safe only if no placement that chance may bring is worse.
-fn with_changes<D>(
-    snapshot: &Snapshot,
-    with: &[String],
-    draws: usize,
-    mut judge: impl FnMut(&Snapshot) -> Result<(D, Verdict), Failure>,
-) -> Result<(D, Verdict), Failure> {
-    let changed = |draw| what_if::changed(snapshot.clone(), with, draw);
-    let cluster = changed(0).map_err(|why| Failure::usage(why, None))?;
-    let first = judge(&cluster)?;
-    if first.1 != Verdict::Safe {
-        return Ok(first);
-    }
-    for mut other in (1..draws).filter_map(|draw| changed(draw).ok()) {
-        if other.pods.seen().iter().eq(cluster.pods.seen().iter()) {
-            continue;
-        }
-        let what = "the worst placement of pods that this may lead to".to_owned();
-        other.assumed.push(Assumed { what, why: "follows from --with".to_owned(), given: true });
-        let answer = judge(&other)?;
-        if answer.1 != Verdict::Safe {
-            return Ok(answer);
-        }
-    }
-    Ok(first)
 }
 
 /// Finds the install that is meant, and answers.

@@ -33,7 +33,7 @@ pub struct SourceFlags {
 pub struct WithFlags {
     /// Assume a manifest or a kubectl command is applied
     ///
-    /// You can repeat it.
+    /// Takes a file, a directory, - for standard input, or a command. You can repeat it.
     #[arg(long, value_name = "FILE|COMMAND", value_hint = clap::ValueHint::AnyPath)]
     pub with: Vec<String>,
 }

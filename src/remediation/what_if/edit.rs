@@ -1,26 +1,30 @@
-//! Changes of single objects, as the API server makes them.
+//! A change of one object.
 
 use serde_json::Value;
 
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::Meta;
+use crate::cluster::objects::{Meta, PodTemplate, from_json};
 use crate::cluster::snapshot::{Scope, Snapshot};
+use crate::kubernetes::workloads::WorkloadKey;
 
-/// An object as it is to be; `None` where it is to be deleted.
+use super::patch;
+
+/// The new state of an object.
 #[derive(Clone, Debug)]
 pub struct Edit {
     pub kind: Kind,
-    /// Its namespace; empty for none.
+    /// Empty for a cluster-scoped object.
     pub namespace: String,
     pub name: String,
+    /// `None` deletes the object.
     pub object: Option<Value>,
 }
 
 impl Edit {
-    /// An object that is there, with a merge patch.
+    /// Applies a JSON merge patch to an existing object.
     ///
     /// # Errors
-    /// There is none of that name, or that was not read.
+    /// Fails if the object does not exist or was not read.
     pub fn merged(
         snapshot: &Snapshot,
         kind: Kind,
@@ -28,17 +32,47 @@ impl Edit {
         patch: &Value,
     ) -> Result<Self, String> {
         let mut object = existing(snapshot, kind, namespace, name)?;
-        merge(&mut object, patch, false);
+        json_patch::merge(&mut object, patch);
         let (namespace, name) = (namespace.to_owned(), name.to_owned());
         Ok(Self { kind, namespace, name, object: Some(object) })
     }
+
+    /// Returns the object's name as a workload.
+    pub(super) fn workload(&self) -> WorkloadKey {
+        WorkloadKey {
+            kind: self.kind.info().kind.to_owned(),
+            namespace: self.namespace.clone(),
+            name: self.name.clone(),
+        }
+    }
+
+    /// Returns the object as it is before this edit.
+    pub(super) fn current(&self, snapshot: &Snapshot) -> Option<Value> {
+        snapshot.objects.json(self.kind, &self.namespace, &self.name)
+    }
+
+    /// Returns whether the pod template has a field that snapshots drop, such as `env` or the
+    /// annotation of `kubectl rollout restart`. Only the edit can have set it, so it counts as a
+    /// change of the template.
+    pub(super) fn sets_unread_template_field(&self) -> bool {
+        let template = self.object.as_ref().and_then(|object| object.pointer("/spec/template"));
+        template.is_some_and(|template| {
+            read_template_fields(template)
+                .is_some_and(|read| !patch::has_fields_of(&read, template))
+        })
+    }
 }
 
-/// An object that is there.
+/// Returns a pod template without the fields that snapshots drop, or `None` if it is malformed.
+pub(super) fn read_template_fields(template: &Value) -> Option<Value> {
+    from_json(&from_json::<PodTemplate>(template).ok()?).ok()
+}
+
+/// Returns an existing object as JSON.
 ///
 /// # Errors
-/// There is none of that name, or that was not read.
-pub fn existing(
+/// Fails if the object does not exist or was not read.
+pub(super) fn existing(
     snapshot: &Snapshot,
     kind: Kind,
     namespace: &str,
@@ -47,97 +81,36 @@ pub fn existing(
     if let Some(object) = snapshot.objects.json(kind, namespace, name) {
         return Ok(object);
     }
-    let scope = match namespace.is_empty() {
-        true => Scope::Cluster,
-        false => Scope::Namespace(namespace.to_owned()),
-    };
-    let word = kind.info().plural;
-    if !snapshot.objects.covered(kind, &scope) {
-        return Err(format!("{word} were not read"));
+    let plural = kind.info().plural;
+    if !was_read(snapshot, kind, namespace) {
+        return Err(format!("{plural} were not read"));
     }
     let elsewhere = |meta: &&Meta| meta.name == name && !meta.namespace.is_empty();
     Err(match snapshot.objects.metas(kind).find(elsewhere) {
         Some(other) => format!(
-            "{word} \"{name}\" not found in namespace {namespace}; add -n {}",
+            "{plural} \"{name}\" not found in namespace {namespace}; add -n {}",
             other.namespace
         ),
-        None => format!("{word} \"{name}\" not found"),
+        None => format!("{plural} \"{name}\" not found"),
     })
 }
 
-/// Puts a patch into an object (RFC 7386). With `by_name`, of lists whose elements have names those
-/// of one name are merged, as a strategic merge patch does it
-/// (`k8s.io/apimachinery/pkg/util/strategicpatch/patch.go`).
-pub fn merge(target: &mut Value, patch: &Value, by_name: bool) {
-    match (target, patch) {
-        (Value::Object(target), Value::Object(patch)) => {
-            for (key, value) in patch {
-                if value.is_null() {
-                    target.remove(key);
-                } else {
-                    merge(target.entry(key).or_insert(Value::Null), value, by_name);
-                }
-            }
-        }
-        (Value::Array(target), Value::Array(patch))
-            if by_name
-                && !patch.is_empty()
-                && patch.iter().all(|item| item.get("name").is_some()) =>
-        {
-            for item in patch {
-                match target.iter_mut().find(|other| other.get("name") == item.get("name")) {
-                    Some(other) => merge(other, item, by_name),
-                    None => target.push(item.clone()),
-                }
-            }
-        }
-        (target, Value::Object(_)) => {
-            *target = Value::Object(serde_json::Map::new());
-            merge(target, patch, by_name);
-        }
-        (target, _) => *target = patch.clone(),
-    }
+/// Returns whether the snapshot has all objects of a kind in a namespace, or in the cluster if the
+/// namespace is empty.
+pub(super) fn was_read(snapshot: &Snapshot, kind: Kind, namespace: &str) -> bool {
+    let scope = match namespace.is_empty() {
+        true => Scope::Cluster,
+        false => Scope::Namespace(namespace.to_owned()),
+    };
+    snapshot.objects.covered(kind, &scope)
 }
 
-/// The two of which a PodDisruptionBudget has one (`pkg/apis/policy/validation/validation.go`).
-const THRESHOLDS: [&str; 2] = ["minAvailable", "maxUnavailable"];
-
-fn has(object: &Value, threshold: &str) -> bool {
-    object["spec"].get(threshold).is_some_and(|value| !value.is_null())
+/// Returns the elements of a JSON array, or nothing for any other value.
+pub(super) fn items(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
 }
 
-/// That a PodDisruptionBudget has only one threshold.
-///
-/// # Errors
-/// It has both.
-pub fn both_thresholds(kind: Kind, object: &Value) -> Result<(), String> {
-    if kind != Kind::PodDisruptionBudget {
-        return Ok(());
-    }
-    if THRESHOLDS.iter().all(|word| has(object, word)) {
-        return Err("minAvailable and maxUnavailable cannot be both set".to_owned());
-    }
-    let text = THRESHOLDS.iter().find_map(|word| object["spec"][*word].as_str());
-    let share =
-        |text: &str| text.strip_suffix('%').is_some_and(|share| share.parse::<u32>().is_ok());
-    match text.filter(|text| !share(text)) {
-        Some(text) => Err(format!("`{text}` is neither a number nor a percentage")),
-        None => Ok(()),
-    }
-}
-
-/// The threshold that a manifest names replaces the other one.
-pub fn one_threshold(kind: Kind, object: &mut Value, manifest: &Value) {
-    if kind != Kind::PodDisruptionBudget {
-        return;
-    }
-    let [least, most] = THRESHOLDS;
-    for (new, old) in [(least, most), (most, least)] {
-        if has(manifest, new)
-            && !has(manifest, old)
-            && let Some(spec) = object["spec"].as_object_mut()
-        {
-            spec.remove(old);
-        }
-    }
+/// Returns a JSON string, or `""` for any other value.
+pub(super) fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
 }

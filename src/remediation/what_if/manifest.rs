@@ -1,76 +1,204 @@
-//! `--with FILE`: manifests, as `kubectl apply` takes them.
+//! Turns manifests into edits, as `kubectl apply` does.
 
-use std::fs;
-use std::path::Path;
+use std::collections::BTreeMap;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
+use crate::checks;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{APPLIED, SETS_REPLICAS};
 use crate::cluster::snapshot::Snapshot;
-use crate::values::source::Source;
+use crate::document::words::{NAMED, counted, some_of};
 
-use super::edit::{Edit, existing, merge, one_threshold};
+use super::edit::{Edit, items, read_template_fields, text};
+use super::{patch, validation};
 
-/// What applying a file changes.
-///
-/// # Errors
-/// It cannot be read, or holds what cannot be simulated.
-pub fn edits(snapshot: &Snapshot, path: &Path) -> Result<Vec<Edit>, String> {
-    let name = path.display().to_string();
-    let bytes = fs::read(path).map_err(|error| format!("cannot read {name}: {error}"))?;
-    let source = Source::decode(&name, &bytes).map_err(|error| error.to_string())?;
-    let documents: Vec<Value> = serde_saphyr::from_multiple(&source.text)
-        .map_err(|error| format!("cannot read {name}: {}", error.without_snippet()))?;
-    let mut edits = Vec::new();
-    for document in documents.iter().filter(|document| !document.is_null()) {
-        match document["items"].as_array() {
-            Some(items) => items.iter().try_for_each(|item| {
-                edits.push(applied(snapshot, item)?);
-                Ok::<(), String>(())
-            })?,
-            None => edits.push(applied(snapshot, document)?),
-        }
-    }
-    if edits.is_empty() {
-        return Err(format!("{name} holds no object"));
-    }
-    Ok(edits)
+/// API versions that no supported server has.
+const REMOVED_VERSIONS: [&str; 6] = [
+    "apps/v1beta1",
+    "apps/v1beta2",
+    "autoscaling/v2beta1",
+    "autoscaling/v2beta2",
+    "extensions/v1beta1",
+    "policy/v1beta1",
+];
+
+/// What happens to the fields of an object that its manifest omits. kubectl and Helm remove the
+/// ones that the previous manifest set, but a snapshot does not record which those are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Omitted {
+    /// They stay. Fields that snapshots drop, such as `env`, are taken as unchanged.
+    Kept,
+    /// They are removed from pod templates and PDBs. Fields that snapshots drop are taken as
+    /// changed, which starts a rollout.
+    Removed,
 }
 
-/// An object as `kubectl apply` leaves it.
-fn applied(snapshot: &Snapshot, manifest: &Value) -> Result<Edit, String> {
-    let text = |pointer: &str| manifest.pointer(pointer).and_then(Value::as_str).unwrap_or("");
-    let (version, kind, name) = (text("/apiVersion"), text("/kind"), text("/metadata/name"));
-    if kind.is_empty() || name.is_empty() {
-        return Err("this is no manifest: it has no kind or no name".to_owned());
+/// Counts of the objects that are not simulated.
+#[derive(Debug, Default)]
+pub(super) struct Skipped {
+    by_kind: BTreeMap<String, usize>,
+    hooks: usize,
+}
+
+impl Skipped {
+    pub(super) fn add(&mut self, other: &Self) {
+        self.hooks += other.hooks;
+        for (kind, count) in &other.by_kind {
+            *self.by_kind.entry(kind.clone()).or_default() += count;
+        }
     }
-    let Some(kind) = Kind::of(version, kind) else {
-        return Err(format!(
-            "cannot assume {kind} {name}: a {kind} changes nothing that is simulated"
-        ));
-    };
-    let namespace = match (kind.info().namespaced, text("/metadata/namespace")) {
+
+    /// Describes the skipped objects by kind only, because they include Secrets.
+    pub(super) fn summary(&self) -> Option<String> {
+        let mut parts = Vec::new();
+        if !self.by_kind.is_empty() {
+            let kinds = Vec::from_iter(self.by_kind.keys().cloned());
+            let objects = counted(self.by_kind.values().sum(), "object");
+            parts.push(format!(
+                "{objects} of a kind that is not simulated ({})",
+                some_of(&kinds, NAMED)
+            ));
+        }
+        if self.hooks > 0 {
+            parts.push(counted(self.hooks, "Helm hook"));
+        }
+        (!parts.is_empty()).then(|| format!("skipped {}", parts.join(" and ")))
+    }
+}
+
+/// The objects of some manifests, each with its namespace filled in.
+#[derive(Debug)]
+pub(super) struct Manifests {
+    pub(super) objects: Vec<Edit>,
+    pub(super) skipped: Skipped,
+}
+
+impl Manifests {
+    /// Selects the objects that are simulated. Those without a namespace get `namespace`.
+    pub(super) fn new(documents: &[Value], namespace: &str) -> Result<Self, String> {
+        let (mut objects, mut skipped) = (Vec::new(), Skipped::default());
+        for document in documents {
+            let (version, kind_name) = (text(&document["apiVersion"]), text(&document["kind"]));
+            if is_temporary_hook(document) {
+                skipped.hooks += 1;
+            } else if version.is_empty() {
+                return Err(format!("a {kind_name} has no apiVersion"));
+            } else if let Some(kind) = Kind::of(version, kind_name) {
+                objects.push(located(kind, document, namespace)?);
+            } else {
+                *skipped.by_kind.entry(kind_name.to_owned()).or_default() += 1;
+            }
+        }
+        match skipped.summary().filter(|_| objects.is_empty()) {
+            Some(summary) => Err(format!("it changes nothing that is simulated: {summary}")),
+            None => Ok(Self { objects, skipped }),
+        }
+    }
+
+    /// Returns the validated objects as `kubectl apply` leaves them.
+    pub(super) fn edits(&self, snapshot: &Snapshot, omitted: Omitted) -> Result<Vec<Edit>, String> {
+        let mut edits: BTreeMap<(Kind, &str, &str), Edit> = BTreeMap::new();
+        for manifest in &self.objects {
+            let key = (manifest.kind, manifest.namespace.as_str(), manifest.name.as_str());
+            // A second manifest of an object is applied on top of the first.
+            let earlier = edits.remove(&key).and_then(|edit| edit.object);
+            let current = earlier.or_else(|| manifest.current(snapshot));
+            let object = applied(snapshot, manifest, current, omitted)?;
+            let edit = Edit { object: Some(object), ..manifest.clone() };
+            edits.insert(key, validation::admit(snapshot, edit)?);
+        }
+        Ok(edits.into_values().collect())
+    }
+}
+
+/// Returns whether objects of a kind make the API server call a Service.
+pub(super) fn intercepts_requests(kind: Kind) -> bool {
+    matches!(
+        kind,
+        Kind::MutatingWebhookConfiguration
+            | Kind::ValidatingWebhookConfiguration
+            | Kind::ApiService
+    )
+}
+
+/// Returns whether an object is a Helm hook that does not run after an upgrade: Helm waits for Pods
+/// and Jobs to finish, and does not create the hooks of tests, deletions and rollbacks.
+fn is_temporary_hook(document: &Value) -> bool {
+    document["metadata"]["annotations"]["helm.sh/hook"].as_str().is_some_and(|events| {
+        matches!(text(&document["kind"]), "Pod" | "Job")
+            || !(events.contains("install") || events.contains("upgrade"))
+    })
+}
+
+/// Resolves the name and namespace of a manifest.
+fn located(kind: Kind, document: &Value, default_namespace: &str) -> Result<Edit, String> {
+    let (kind_name, version) = (kind.info().kind, text(&document["apiVersion"]));
+    let name = text(&document["metadata"]["name"]);
+    if name.is_empty() {
+        return Err(format!("a {kind_name} has no name"));
+    }
+    if REMOVED_VERSIONS.contains(&version) {
+        return Err(format!("{kind_name} {name}: the API server no longer serves {version}"));
+    }
+    let namespace = match (kind.info().namespaced, text(&document["metadata"]["namespace"])) {
         (false, _) => "",
-        (true, "") => "default",
+        (true, "") => default_namespace,
         (true, namespace) => namespace,
     };
-    let mut object = match existing(snapshot, kind, namespace, name) {
-        Ok(mut object) => {
-            // What the last apply set and this one leaves out gets its default.
-            if object["metadata"]["annotations"][APPLIED] == SETS_REPLICAS
-                && matches!(kind, Kind::Deployment | Kind::StatefulSet)
-            {
-                object["spec"]["replicas"] = 1.into();
-            }
-            merge(&mut object, manifest, true);
-            one_threshold(kind, &mut object, manifest);
-            object
-        }
-        Err(_) => manifest.clone(),
-    };
-    if kind.info().namespaced {
-        object["metadata"]["namespace"] = namespace.into();
-    }
+    let mut object = document.clone();
+    object["metadata"]["namespace"] = namespace.into();
     Ok(Edit { kind, namespace: namespace.to_owned(), name: name.to_owned(), object: Some(object) })
+}
+
+fn applied(
+    snapshot: &Snapshot,
+    edit: &Edit,
+    current: Option<Value>,
+    omitted: Omitted,
+) -> Result<Value, String> {
+    let manifest = edit.object.as_ref().unwrap_or(&Value::Null);
+    let Some(mut object) = current else { return Ok(manifest.clone()) };
+    let replicas = object["spec"]["replicas"].clone();
+    remove_omitted(edit.kind, &mut object, &manifest["spec"], omitted);
+    patch::merge_manifest(edit.kind, &mut object, manifest)
+        .map_err(|why| format!("{} {}: {why}", edit.kind.info().kind, edit.name))?;
+    // The autoscaler restores the replicas that the manifest overwrites.
+    if checks::autoscaler(snapshot, &edit.workload()).is_some() && object["spec"]["replicas"] != 0 {
+        json_patch::merge(&mut object, &json!({"spec": {"replicas": replicas}}));
+    }
+    if omitted == Omitted::Kept
+        && let Some(template) = object.pointer_mut("/spec/template")
+        && let Some(read) = read_template_fields(template)
+    {
+        *template = read;
+    }
+    Ok(object)
+}
+
+/// Removes the fields that the previous manifest must have set, or may have set.
+fn remove_omitted(kind: Kind, object: &mut Value, manifest_spec: &Value, omitted: Omitted) {
+    let set_replicas = object["metadata"]["annotations"][APPLIED] == SETS_REPLICAS;
+    let Some(spec) = object.get_mut("spec").and_then(Value::as_object_mut) else { return };
+    let sets = |field: &str| !manifest_spec[field].is_null();
+    let has_whole_template =
+        sets("selector") && !items(&manifest_spec["template"]["spec"]["containers"]).is_empty();
+    match kind {
+        Kind::PodDisruptionBudget if omitted == Omitted::Removed && sets("selector") => {
+            spec.clear()
+        }
+        Kind::PodDisruptionBudget if sets("minAvailable") || sets("maxUnavailable") => {
+            spec.remove("minAvailable");
+            spec.remove("maxUnavailable");
+        }
+        Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet => {
+            if set_replicas && kind != Kind::DaemonSet {
+                spec.insert("replicas".to_owned(), 1.into());
+            }
+            if omitted == Omitted::Removed && has_whole_template {
+                spec.remove("template");
+            }
+        }
+        _ => {}
+    }
 }

@@ -1,14 +1,20 @@
-//! The cluster as it would be with changes that the user names: `--with`.
+//! Simulates the changes given to `--with`.
 //!
-//! Each change is made as the API server would make it, on the fields that are read; then the
-//! controllers and the scheduler do their part, and the next change meets the result.
+//! Each change passes through three stages, and the next change starts from the result:
+//!
+//! 1. `kubectl` and `manifest` turn a command or a file into [`Edit`]s, as kubectl would.
+//! 2. `validation` rejects the edits that the API server would reject.
+//! 3. `controllers` stores them, and runs the controllers and the scheduler until nothing moves.
+//!
+//! A snapshot holds only the fields that affect a drain, so all stages work on those fields.
 
 mod controllers;
 mod edit;
+mod input;
 mod kubectl;
 mod manifest;
-mod rollout;
-mod scale_down;
+mod patch;
+mod validation;
 
 use std::path::Path;
 
@@ -18,31 +24,126 @@ pub use kubectl::{edits, may_help};
 
 use crate::cluster::snapshot::{Assumed, Snapshot};
 
-/// The cluster with these changes: each is a file of manifests, or lines with a `kubectl` command
-/// each. What is left to chance is chosen anew for each `draw`.
-///
-/// # Errors
-/// What cannot be simulated, and why.
-pub fn changed(mut snapshot: Snapshot, with: &[String], draw: usize) -> Result<Snapshot, String> {
-    for given in with {
-        let path = Path::new(given);
-        if path.is_file() {
-            let edits = manifest::edits(&snapshot, path)
-                .map_err(|why| format!("cannot assume {given}: {why}"))?;
-            snapshot = controllers::react(snapshot, edits, draw)
-                .map_err(|why| format!("cannot assume {given}: {why}"))?;
-        } else {
-            for line in kubectl::lines(given) {
-                let edits = kubectl::edits(&snapshot, &line);
-                let edits = edits.map_err(|why| format!("cannot assume `{line}`: {why}"))?;
-                snapshot = controllers::react(snapshot, edits, draw)
-                    .map_err(|why| format!("cannot assume `{line}`: {why}"))?;
+use input::Inputs;
+use manifest::{Manifests, Omitted, Skipped};
+
+/// What kubectl would take from the user's shell: the default namespace and the input files.
+#[derive(Debug, Default)]
+pub struct Invocation {
+    /// Namespace of the kubeconfig context. `None` means `default`.
+    context_namespace: Option<String>,
+    /// The plugin's own `-n`. It applies to manifests that are given without a command.
+    manifest_namespace: Option<String>,
+    inputs: Inputs,
+}
+
+impl Invocation {
+    /// Creates an invocation that may read standard input.
+    pub fn new(context_namespace: Option<String>, manifest_namespace: Option<String>) -> Self {
+        Self { context_namespace, manifest_namespace, inputs: Inputs::with_stdin() }
+    }
+
+    /// Returns the cluster after the changes. Each is a file, a directory, `-`, or a script of
+    /// `kubectl` commands. `seed` decides whatever is random or unknown.
+    ///
+    /// # Errors
+    /// Fails if kubectl or the API server would reject a change, or if it cannot be simulated.
+    pub fn apply(
+        &self,
+        mut snapshot: Snapshot,
+        changes: &[String],
+        seed: usize,
+    ) -> Result<Snapshot, String> {
+        for given in changes {
+            let mut skipped = Skipped::default();
+            if given == input::STDIN || Path::new(given).exists() {
+                snapshot = self
+                    .apply_path(snapshot, given, seed, &mut skipped)
+                    .map_err(|why| format!("cannot assume {}: {why}", input::name(given)))?;
+            } else {
+                for line in kubectl::lines(given) {
+                    snapshot = self.run(snapshot, &line, seed, &mut skipped).map_err(|why| {
+                        format!("cannot assume `{}`: {why}", kubectl::redacted(&line))
+                    })?;
+                }
+            }
+            let notes = [(input::name(given).to_owned(), "given by --with")].into_iter();
+            let notes = notes.chain(skipped.summary().map(|what| (what, "follows from --with")));
+            let notes = notes.map(|(what, why)| Assumed { what, why: why.to_owned(), given: true });
+            snapshot.assumed.extend(notes);
+        }
+        Ok(snapshot)
+    }
+
+    fn namespace(&self) -> &str {
+        self.context_namespace.as_deref().unwrap_or("default")
+    }
+
+    fn apply_path(
+        &self,
+        snapshot: Snapshot,
+        path: &str,
+        seed: usize,
+        skipped: &mut Skipped,
+    ) -> Result<Snapshot, String> {
+        let namespace = self.manifest_namespace.as_deref().unwrap_or(self.namespace());
+        let manifests = Manifests::new(&self.inputs.read(path, true)?, namespace)?;
+        apply_manifests(snapshot, &manifests, seed, skipped)
+    }
+
+    fn run(
+        &self,
+        snapshot: Snapshot,
+        line: &str,
+        seed: usize,
+        skipped: &mut Skipped,
+    ) -> Result<Snapshot, String> {
+        match kubectl::evaluate(&snapshot, line, self)? {
+            kubectl::Effect::Edits(edits) => react(snapshot, edits, seed),
+            kubectl::Effect::Apply(manifests) => {
+                apply_manifests(snapshot, &manifests, seed, skipped)
             }
         }
-        let why = "given by --with".to_owned();
-        snapshot.assumed.push(Assumed { what: given.clone(), why, given: true });
     }
-    Ok(snapshot)
+}
+
+/// Returns the cluster after commands that this program printed. See [`Invocation::apply`].
+///
+/// # Errors
+/// Fails if a command would be rejected, or cannot be simulated.
+pub fn changed(snapshot: Snapshot, commands: &[String], seed: usize) -> Result<Snapshot, String> {
+    Invocation::default().apply(snapshot, commands, seed)
+}
+
+/// Applies manifests. A snapshot does not tell what the previous manifests said, so the seeds
+/// alternate between the two possible outcomes (see [`Omitted`]).
+fn apply_manifests(
+    snapshot: Snapshot,
+    manifests: &Manifests,
+    seed: usize,
+    skipped: &mut Skipped,
+) -> Result<Snapshot, String> {
+    skipped.add(&manifests.skipped);
+    // If this rollout stalls, the old pods stay, which is the outcome of `Omitted::Kept`.
+    if seed % 2 == 1
+        && let Ok(changed) = apply_in_order(snapshot.clone(), manifests, Omitted::Removed, seed)
+    {
+        return Ok(changed);
+    }
+    apply_in_order(snapshot, manifests, Omitted::Kept, seed)
+}
+
+/// Applies webhooks last, as Helm does, because they would reject the pods that serve them.
+fn apply_in_order(
+    snapshot: Snapshot,
+    manifests: &Manifests,
+    omitted: Omitted,
+    seed: usize,
+) -> Result<Snapshot, String> {
+    let edits = manifests.edits(&snapshot, omitted)?;
+    let (last, first) =
+        edits.into_iter().partition(|edit| manifest::intercepts_requests(edit.kind));
+    react(react(snapshot, first, seed)?, last, seed)
 }
 
 #[cfg(test)]

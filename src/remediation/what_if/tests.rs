@@ -38,7 +38,7 @@ fn with(changes: &[&str]) -> Result<Snapshot, String> {
     changed(snapshot(CLUSTER), &changes, 0)
 }
 
-/// How many pods of web run on each node, and how many evictions its budget allows.
+/// Returns the Ready pods on each node, and the evictions that the PDB of web allows.
 fn web(changes: &[&str]) -> (usize, usize, i64) {
     let snapshot = with(changes).unwrap();
     let on = |node: &str| snapshot.pods.seen_on(node).filter(|pod| pod.ready()).count();
@@ -47,7 +47,7 @@ fn web(changes: &[&str]) -> (usize, usize, i64) {
 }
 
 #[test]
-fn controllers_and_the_scheduler_follow_what_is_typed() {
+fn controllers_and_the_scheduler_react_to_commands() {
     let cordon = "kubectl cordon n1";
     let scale = "kubectl -n app scale deploy/web --replicas=3 --timeout 1m";
     for (changes, result) in [
@@ -61,7 +61,7 @@ fn controllers_and_the_scheduler_follow_what_is_typed() {
         ),
         (vec!["kubectl scale deploy web -n app --replicas 1"], (1, 0, 0)),
         (vec!["kubectl delete pdb web -n app"], (2, 0, -1)),
-        (vec!["kubectl delete pdb -n app -l x=y --all"], (2, 0, -1)),
+        (vec!["kubectl delete pdb -n app --all"], (2, 0, -1)),
         (vec!["kubectl patch pdb web -n app -p '{\"spec\":{\"minAvailable\":1}}'"], (2, 0, 1)),
         (
             vec![
@@ -69,7 +69,7 @@ fn controllers_and_the_scheduler_follow_what_is_typed() {
             ],
             (2, 0, 2),
         ),
-        (vec!["kubectl label pod web-1-a -n app app-"], (2, 0, 0)),
+        (vec![cordon, "kubectl label pod web-1-a -n app app-"], (2, 1, 0)),
         (vec!["kubectl taint nodes n1 x=y:NoSchedule", scale], (2, 1, 1)),
         (
             vec![
@@ -92,7 +92,7 @@ fn controllers_and_the_scheduler_follow_what_is_typed() {
             vec!["kubectl wait deploy/web -n app --for=jsonpath='{.status.readyReplicas}'=2"],
             (2, 0, 0),
         ),
-        // Another template: a rollout makes all pods anew.
+        // A changed template replaces all pods.
         (vec![cordon, RELABEL], (0, 2, 0)),
     ] {
         assert_eq!(web(&changes), result, "{changes:?}");
@@ -183,7 +183,7 @@ fn replicas_that_a_manifest_no_longer_sets_become_one() {
 }
 
 #[test]
-fn what_cannot_be_simulated_is_refused() {
+fn rejects_what_cannot_be_simulated() {
     for (change, why) in [
         ("kubectl drain n1", "name the nodes of a drain as arguments"),
         ("kubectl scale deploy/web --replicas=3", "not found in namespace default; add -n app"),
@@ -235,4 +235,258 @@ fn a_stateful_set_that_waits_for_a_pod_creates_no_other() {
     };
     assert_eq!(scaled("True"), Ok(1));
     assert!(scaled("False").unwrap_err().contains("in order"));
+}
+
+/// Returns a command that patches the pod spec in the template of web.
+fn patch_pod_spec(spec: &str) -> String {
+    format!("kubectl patch deploy web -n app -p '{{spec: {{template: {{spec: {spec}}}}}}}'")
+}
+
+/// Writes a file into a directory, and returns its path.
+fn write(directory: &tempfile::TempDir, name: &str, text: &str) -> String {
+    let path = directory.path().join(name);
+    std::fs::create_dir_all(path.parent().unwrap()).unwrap();
+    std::fs::write(&path, text).unwrap();
+    path.to_str().unwrap().to_owned()
+}
+
+fn deployment(name: &str, replicas: usize, pod_fields: &str) -> String {
+    format!(
+        "---\n{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: {name}, namespace: app}}, \
+        spec: {{replicas: {replicas}, selector: {{matchLabels: {{app: {name}}}}}, template: \
+        {{metadata: {{labels: {{app: {name}}}}}, spec: {{{pod_fields} containers: [{{name: web, \
+        image: 'web:1', env: [{{name: A, value: b}}]}}]}}}}}}}}\n"
+    )
+}
+
+const RESTART: &str = "kubectl rollout restart deployment/web -n app --field-manager=test";
+const STRICT_BUDGET: &str = "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: \
+    strict}, spec: {maxUnavailable: 0, selector: {matchLabels: {app: web}}}}";
+const SECRET: &str =
+    "---\n{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: hunter2}}\n";
+
+#[test]
+fn a_manifest_gets_the_namespace_of_the_flag_or_the_context() {
+    let directory = tempfile::tempdir().unwrap();
+    let file = write(&directory, "pdb.yaml", STRICT_BUDGET);
+    for (change, context, plugin_flag, expected) in [
+        (format!("kubectl apply -n app -f {file}"), Some("other"), None, "app"),
+        (format!("kubectl apply -f {file}"), Some("app"), Some("other"), "app"),
+        (file.clone(), Some("app"), None, "app"),
+        (file.clone(), Some("other"), Some("app"), "app"),
+        (file.clone(), None, None, "default"),
+    ] {
+        let invocation =
+            Invocation::new(context.map(str::to_owned), plugin_flag.map(str::to_owned));
+        let after = invocation.apply(snapshot(CLUSTER), std::slice::from_ref(&change), 0).unwrap();
+        assert!(after.budgets.find(expected, "strict").is_some(), "{change}");
+    }
+}
+
+#[test]
+fn a_strategic_patch_replaces_a_pdb_selector_and_merges_spread_constraints() {
+    let selector = |labels: &str| {
+        format!(
+            "kubectl patch pdb web -n app -p '{{spec: {{minAvailable: 1, selector: {{matchLabels: {labels}}}}}}}'"
+        )
+    };
+    assert_eq!(web(&[&selector("{tier: x}"), &selector("{app: web}")]), (2, 0, 1));
+
+    let spread = |key: &str| {
+        patch_pod_spec(&format!(
+            "{{topologySpreadConstraints: [{{topologyKey: {key}, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway}}]}}"
+        ))
+    };
+    let after = with(&[&spread("zone"), &spread("host")]).unwrap();
+    let spec = &after.deployments.find("app", "web").unwrap().spec.template.spec;
+    let keys = spec.topology_spread_constraints.iter().map(|it| it.topology_key.as_str());
+    assert_eq!(Vec::from_iter(keys), ["host", "zone"]);
+}
+
+#[test]
+fn a_replica_set_releases_only_a_pod_that_it_no_longer_selects() {
+    let owned = |label: &str| {
+        let after = with(&[&format!("kubectl label pod web-1-a -n app {label}")]).unwrap();
+        let pod = after.pods.find("app", "web-1-a").unwrap();
+        (pod.metadata.controller().is_some(), after.pods.seen().len())
+    };
+    assert_eq!(owned("app-"), (false, 3));
+    assert_eq!(owned("debug=yes"), (true, 2));
+}
+
+#[test]
+fn a_restart_or_a_new_environment_variable_rolls_out() {
+    let env = patch_pod_spec("{containers: [{name: web, env: [{name: A, value: b}]}]}");
+    let status = "kubectl rollout status deployment/web -n app --timeout=10m";
+    assert_eq!(web(&["kubectl cordon n1", RESTART, status]), (0, 2, 0));
+    assert_eq!(web(&["kubectl cordon n1", &env]), (0, 2, 0));
+    let back = "kubectl uncordon n1 && kubectl cordon n2";
+    assert_eq!(web(&["kubectl cordon n1", RESTART, back, RESTART]), (2, 0, 0));
+}
+
+#[test]
+fn a_resumed_deployment_rolls_out_its_changed_template() {
+    let [pause, resume] =
+        ["pause", "resume"].map(|it| format!("kubectl rollout {it} deploy/web -n app"));
+    assert_eq!(web(&["kubectl cordon n1", &pause, &resume]), (2, 0, 0));
+    assert_eq!(web(&["kubectl cordon n1", &pause, RELABEL, &resume]), (0, 2, 0));
+}
+
+#[test]
+fn a_restart_stalls_without_room_for_the_surge_pod() {
+    let restart = |cluster: &str| changed(snapshot(cluster), &[RESTART.to_owned()], 0).map(drop);
+    let quota = "---\n{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: app}, \
+        spec: {hard: {pods: '2'}}, status: {used: {pods: '2'}}}";
+    assert!(restart(&format!("{CLUSTER}{quota}")).unwrap_err().contains("exceeded quota"));
+    let no_surge =
+        "spec: {strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}, replicas: 2, selector";
+    let cluster = CLUSTER.replace("spec: {replicas: 2, selector", no_surge);
+    assert_eq!(restart(&format!("{cluster}{quota}")), Ok(()));
+}
+
+#[test]
+fn a_restart_stalls_if_the_old_pod_holds_the_volume_on_another_node() {
+    let restart = |mode: &str| {
+        let volume = "volumes: [{name: v, persistentVolumeClaim: {claimName: data}}], containers:";
+        let cluster = format!(
+            "{}---\n{{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {{name: data, \
+            namespace: app, annotations: {{pv.kubernetes.io/bind-completed: 'yes'}}}}, spec: \
+            {{accessModes: [{mode}], volumeName: pv}}, status: {{phase: Bound}}}}\n---\n\
+            {{apiVersion: v1, kind: PersistentVolume, metadata: {{name: pv}}}}",
+            CLUSTER.replace("containers:", volume)
+        );
+        changed(snapshot(&cluster), &[format!("kubectl cordon n1\n{RESTART}")], 0).map(drop)
+    };
+    assert!(restart("ReadWriteOnce").unwrap_err().contains("ReadWriteOnce claim data"));
+    assert_eq!(restart("ReadWriteMany"), Ok(()));
+}
+
+#[test]
+fn pods_of_earlier_changes_count_against_a_quota() {
+    let directory = tempfile::tempdir().unwrap();
+    let quota = "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: app}, spec: {hard: {pods: '3'}}}";
+    let quota = write(&directory, "quota.yaml", quota);
+    let [three, four] = [3, 4].map(|it| format!("kubectl scale deploy/web -n app --replicas={it}"));
+    assert!(with(&[&quota, &three]).is_ok());
+    assert!(with(&[&quota, &three, &four]).unwrap_err().contains("exceeded quota"));
+}
+
+#[test]
+fn a_daemon_set_runs_on_the_nodes_that_it_selects() {
+    let directory = tempfile::tempdir().unwrap();
+    let set = deployment("agent", 1, "nodeSelector: {pool: a},").replace("Deployment", "DaemonSet");
+    let set = write(&directory, "agent.yaml", &set);
+    let label = "kubectl label node n2 pool=a";
+    assert_eq!(web(&[&set]), (2, 0, 0));
+    assert_eq!(web(&[label, &set]), (2, 1, 0));
+    assert_eq!(web(&[&set, label]), (2, 1, 0));
+    assert_eq!(web(&[&set, label, "kubectl label node n2 pool-"]), (2, 0, 0));
+    assert_eq!(web(&[label, &set, "kubectl delete ds agent -n app"]), (2, 0, 0));
+}
+
+#[test]
+fn odd_seeds_remove_what_a_manifest_omits_and_roll_it_out() {
+    let directory = tempfile::tempdir().unwrap();
+    let changes =
+        ["kubectl cordon n1".to_owned(), write(&directory, "web.yaml", &deployment("web", 2, ""))];
+    let cluster = snapshot(
+        &CLUSTER.replace("containers:", "tolerations: [{key: a, operator: Exists}], containers:"),
+    );
+    let outcome = |seed| {
+        let after = changed(cluster.clone(), &changes, seed).unwrap();
+        let spec = &after.deployments.find("app", "web").unwrap().spec.template.spec;
+        (spec.tolerations.len(), after.pods.seen_on("n2").count())
+    };
+    assert_eq!([outcome(0), outcome(1)], [(1, 0), (0, 2)]);
+}
+
+#[test]
+fn a_chart_directory_is_applied_without_its_secrets_and_hooks() {
+    let directory = tempfile::tempdir().unwrap();
+    let hook =
+        "{apiVersion: v1, kind: Pod, metadata: {name: test, annotations: {helm.sh/hook: test}}}";
+    write(&directory, "templates/tests/test.yaml", hook);
+    write(&directory, "templates/secret.yaml", &SECRET.repeat(2));
+    write(&directory, "templates/NOTES.txt", "not: [yaml");
+    write(
+        &directory,
+        "templates/apps.yaml",
+        &String::from_iter((0..25).map(|it| deployment(&format!("app{it}"), 1, ""))),
+    );
+    let path = directory.path().to_str().unwrap();
+    let after =
+        changed(snapshot(&CLUSTER.replace("pods: '9'", "pods: '99'")), &[path.to_owned()], 0)
+            .unwrap();
+    assert_eq!(after.pods.seen().filter(|pod| pod.ready()).count(), 27);
+    assert_eq!(after.pods.seen().len(), 27);
+    assert_eq!(
+        after.assumed.last().unwrap().what,
+        "skipped 2 objects of a kind that is not simulated (Secret) and 1 Helm hook"
+    );
+    assert!(with(&[&format!("kubectl apply -f {path}")]).unwrap_err().contains("holds no object"));
+    write(&directory, "Chart.yaml", "name: web");
+    assert!(with(&[path]).unwrap_err().contains("helm template"));
+}
+
+#[test]
+fn reads_the_output_of_a_helm_dry_run() {
+    let directory = tempfile::tempdir().unwrap();
+    let output = format!(
+        "NAME: api\nREVISION: 2\nHOOKS:\nMANIFEST:\n{}\nNOTES:\n1. [Open",
+        deployment("api", 1, "")
+    );
+    assert_eq!(web(&["kubectl cordon n1", &write(&directory, "out.txt", &output)]), (2, 1, 0));
+}
+
+#[test]
+fn errors_never_quote_a_secret() {
+    let directory = tempfile::tempdir().unwrap();
+    for change in [
+        write(&directory, "alone.yaml", SECRET),
+        write(&directory, "alias.yaml", &SECRET.replace("hunter2", "*hunter2")),
+        write(&directory, "broken.yaml", &SECRET.replace("hunter2", "[hunter2")),
+        "kubectl create secret generic db --from-literal=password=hunter2".to_owned(),
+        SECRET.replace("---\n", ""),
+    ] {
+        let error = with(&[&change]).unwrap_err();
+        assert!(!error.contains("hunter2"), "{error}");
+    }
+}
+
+#[test]
+fn one_replica_limit_applies_to_every_kind_of_change() {
+    let directory = tempfile::tempdir().unwrap();
+    for change in [
+        "kubectl scale deploy/web -n app --replicas=100000",
+        "kubectl patch deploy/web -n app -p '{spec: {replicas: 100000}}'",
+        &write(&directory, "new.yaml", &deployment("api", 100_000, "")),
+    ] {
+        assert!(with(&[change]).unwrap_err().contains("more than 2000 replicas"), "{change}");
+    }
+    let after = with(&["kubectl scale deploy/web -n app --replicas=250"]).unwrap();
+    assert_eq!(after.pods.seen().len(), 250);
+}
+
+#[test]
+fn rejects_what_kubectl_or_the_api_server_rejects() {
+    for (change, why) in [
+        (
+            "patch pdb web --type json -p '[{op: add, path: /spec/maxUnavailable, value: 1}]'",
+            "both set",
+        ),
+        ("patch pdb web -p '{spec: {minAvailable: -1}}'", "must not be negative"),
+        ("patch pod web-1-a -p '{spec: {nodeName: n2}}'", "spec.nodeName is immutable"),
+        ("patch deploy web -p '{metadata: {name: other}}'", "cannot change"),
+        ("label pod web-1-a app=other", "add --overwrite"),
+        ("taint node n1 a=b:Never", "is not one of NoSchedule"),
+        ("taint node n1 a-", "not found"),
+        ("create pdb other --selector app=web", "--min-available"),
+        ("create pdb web --selector app=web --min-available 1", "already exists"),
+        ("scale pdb web --replicas 1", "cannot be scaled"),
+        ("delete pdb web -l app=web", "cannot be combined"),
+        ("scale deployments.example.com web --replicas 1", "not simulated"),
+    ] {
+        let error = with(&[&format!("kubectl -n app {change}")]).unwrap_err();
+        assert!(error.contains(why), "{change}: {error}");
+    }
 }

@@ -1,0 +1,97 @@
+//! `--with`: answers a command for the cluster as it would be after some changes.
+
+use std::fs;
+use std::path::PathBuf;
+
+use serde_json::Value;
+
+use crate::cluster::connect::Environment;
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::snapshot::{Assumed, Snapshot, Source};
+use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::SourceFlags;
+use crate::document::finding::Verdict;
+use crate::remediation::what_if::Invocation;
+
+/// Number of seeds for which a drain must be safe.
+const DRAIN_SEEDS: usize = 8;
+
+/// Fails if both the cluster and a change would be read from standard input.
+pub(super) fn check_stdin(source: &SourceFlags, changes: &[String]) -> Result<(), Failure> {
+    let mut words = changes.iter().flat_map(|change| change.split_whitespace());
+    match source.filename.iter().any(|path| path.as_os_str() == "-")
+        && words.any(|word| matches!(word, "-" | "-f-" | "-f=-" | "--filename=-"))
+    {
+        true => Err(Failure::usage("-f and --with cannot both read standard input", None)),
+        false => Ok(()),
+    }
+}
+
+/// Evaluates the changed cluster. With `predicts_drain`, the verdict is safe only if it is safe for
+/// every seed, because pod placement is random.
+pub(super) fn evaluate<D>(
+    snapshot: &Snapshot,
+    changes: &[String],
+    connection: &ConnectionFlags,
+    predicts_drain: bool,
+    mut evaluate: impl FnMut(&Snapshot) -> Result<(D, Verdict), Failure>,
+) -> Result<(D, Verdict), Failure> {
+    let namespace = context_namespace(snapshot, connection, &Environment::of_process());
+    let invocation = Invocation::new(namespace, connection.namespace.clone());
+    let changed = |seed| {
+        invocation.apply(snapshot.clone(), changes, seed).map_err(|why| Failure::usage(why, None))
+    };
+    let cluster = changed(0)?;
+    let first = evaluate(&cluster)?;
+    if first.1 != Verdict::Safe || !predicts_drain {
+        return Ok(first);
+    }
+    for seed in 1..DRAIN_SEEDS {
+        let mut other = changed(seed)?;
+        if other.pods.seen().iter().eq(cluster.pods.seen().iter())
+            && other.budgets.seen() == cluster.budgets.seen()
+        {
+            continue;
+        }
+        let what = "the worst outcome that this may lead to".to_owned();
+        other.assumed.push(Assumed { what, why: "follows from --with".to_owned(), given: true });
+        let answer = evaluate(&other)?;
+        if answer.1 != Verdict::Safe {
+            return Ok(answer);
+        }
+    }
+    Ok(first)
+}
+
+/// Returns the namespace that kubectl uses without `-n`. Files may be of another cluster than the
+/// current context, so with them a context counts only if a flag or the snapshot names it.
+fn context_namespace(
+    snapshot: &Snapshot,
+    flags: &ConnectionFlags,
+    environment: &Environment,
+) -> Option<String> {
+    let live = snapshot.source == Source::Live;
+    let named = flags.context.as_deref().or(snapshot.context.as_deref());
+    if named.is_none() && flags.kubeconfig.is_none() {
+        // A live cluster without a context was reached with a pod's service account.
+        let namespace =
+            live.then(|| fs::read_to_string(environment.service_account.join("namespace")));
+        return Some(namespace?.ok()?.trim().to_owned());
+    }
+    let files =
+        Vec::from_iter(kubeconfig_paths(flags, environment).iter().filter_map(|path| {
+            serde_saphyr::from_str::<Value>(&fs::read_to_string(path).ok()?).ok()
+        }));
+    let name = named.or_else(|| files.iter().find_map(|file| file["current-context"].as_str()))?;
+    let mut contexts = files.iter().filter_map(|file| file["contexts"].as_array()).flatten();
+    let context = contexts.find(|context| context["name"] == name)?;
+    context["context"]["namespace"].as_str().filter(|it| !it.is_empty()).map(str::to_owned)
+}
+
+fn kubeconfig_paths(flags: &ConnectionFlags, environment: &Environment) -> Vec<PathBuf> {
+    match (&flags.kubeconfig, &environment.kubeconfig) {
+        (Some(path), _) => vec![path.clone()],
+        (None, Some(list)) if !list.is_empty() => std::env::split_paths(list).collect(),
+        _ => environment.home.iter().map(|home| home.join(".kube").join("config")).collect(),
+    }
+}

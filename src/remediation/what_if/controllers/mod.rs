@@ -1,0 +1,218 @@
+//! Simulates how the controllers and the scheduler react to edits.
+//!
+//! [`react`] stores the edits, lets the node and ownership controllers act, reconciles every
+//! affected workload, schedules the new pods, and recomputes PDBs and leases.
+
+mod daemon_sets;
+mod nodes;
+mod ownership;
+mod pods;
+mod quotas;
+mod rollout;
+mod scale_down;
+mod scheduler;
+
+use std::collections::BTreeSet;
+
+use crate::checks;
+use crate::cluster::kinds::Kind;
+use crate::cluster::objects::Pod;
+use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::workloads::{self, WorkloadKey, job};
+use crate::remediation::{altered, replicas};
+
+use super::edit::{Edit, items};
+
+/// Largest number of pods that a change may scale a workload to. Simulation time grows faster than
+/// linearly with it.
+const MAX_REPLICAS: i64 = 2_000;
+
+/// Applies the edits and runs the controllers until nothing moves. `seed` decides random choices.
+///
+/// # Errors
+/// Fails if the outcome cannot be simulated, for example because a rollout may stall.
+pub fn react(old: Snapshot, edits: Vec<Edit>, seed: usize) -> Result<Snapshot, String> {
+    if edits.is_empty() {
+        return Ok(old);
+    }
+    let mut new = old.clone();
+    for edit in &edits {
+        store(&mut new, edit)?;
+    }
+    let mut affected = affected_workloads(&old, &edits);
+    for edit in &edits {
+        match edit.kind {
+            Kind::Node => nodes::reconcile(&old, &mut new, &edit.name)?,
+            Kind::Pod => affected.extend(ownership::reconcile(&old, &mut new, edit)?),
+            Kind::HorizontalPodAutoscaler => affected.extend(clamp_replicas(&mut new, edit)),
+            _ => {}
+        }
+    }
+    quotas::update_usage(&old, &mut new);
+    let restarted = edits.iter().filter(|edit| edit.sets_unread_template_field());
+    let restarted: BTreeSet<WorkloadKey> = restarted.map(Edit::workload).collect();
+    if edits.iter().any(|edit| edit.kind == Kind::Node) {
+        daemon_sets::follow_nodes(&old, &mut new)?;
+    }
+    for key in &affected {
+        let restart = restarted.contains(key);
+        if key.kind == "DaemonSet" {
+            daemon_sets::reconcile(&old, &mut new, key, restart)?;
+            continue;
+        }
+        check_replicas(&old, &mut new, key)?;
+        match rollout::starts(&old, &new, key, restart) {
+            true => rollout::run(&old, &mut new, key, seed)?,
+            false => pods::scale(&old, &mut new, key, seed)?,
+        }
+    }
+    scheduler::schedule(&mut new, seed)?;
+    recount_budgets(&mut new);
+    move_leases(&old, &mut new);
+    Ok(new)
+}
+
+fn store(snapshot: &mut Snapshot, edit: &Edit) -> Result<(), String> {
+    let Edit { kind, namespace, name, object } = edit;
+    // A deleted object disappears with its last finalizer. A pod also needs its kubelet.
+    let pod = snapshot.pods.find(namespace, name).filter(|_| *kind == Kind::Pod);
+    let finalized = object.as_ref().is_some_and(|object| {
+        !object["metadata"]["deletionTimestamp"].is_null()
+            && items(&object["metadata"]["finalizers"]).is_empty()
+            && edit.current(snapshot).is_some_and(|it| !it["metadata"]["finalizers"].is_null())
+            && pod.is_none_or(|pod| snapshot.node_answers(pod))
+    });
+    match object.clone().filter(|_| !finalized) {
+        Some(object) => snapshot
+            .objects
+            .store(*kind, object)
+            .map_err(|error| format!("{} {name}: {error}", kind.info().kind))?,
+        None => snapshot.objects.remove(*kind, namespace, name),
+    }
+    Ok(())
+}
+
+/// Returns the workloads that were edited or lost a pod.
+fn affected_workloads(old: &Snapshot, edits: &[Edit]) -> BTreeSet<WorkloadKey> {
+    let mut affected = BTreeSet::new();
+    for edit in edits {
+        let deleted =
+            edit.object.as_ref().is_none_or(|it| !it["metadata"]["deletionTimestamp"].is_null());
+        match edit.kind {
+            Kind::Deployment
+            | Kind::StatefulSet
+            | Kind::DaemonSet
+            | Kind::ReplicaSet
+            | Kind::ReplicationController
+            | Kind::Job => {
+                affected.insert(edit.workload());
+            }
+            Kind::Pod if deleted => {
+                let pod = old.pods.find(&edit.namespace, &edit.name);
+                affected.extend(pod.and_then(|pod| workloads::key(old, pod)));
+            }
+            Kind::Node if deleted => {
+                let pods = old.pods.seen_on(&edit.name);
+                affected.extend(pods.filter_map(|pod| workloads::key(old, pod)));
+            }
+            _ => {}
+        }
+    }
+    affected
+}
+
+/// Moves the replicas of an edited autoscaler's target into its bounds, and returns the target.
+fn clamp_replicas(new: &mut Snapshot, edit: &Edit) -> Option<WorkloadKey> {
+    let target = new.autoscalers.find(&edit.namespace, &edit.name)?.spec.scale_target_ref.clone();
+    let key =
+        WorkloadKey { kind: target.kind, namespace: edit.namespace.clone(), name: target.name };
+    let replicas = within_autoscaler_bounds(new, &key, replicas::desired(new, &key)?);
+    set_replicas(new, &key, replicas);
+    Some(key)
+}
+
+fn within_autoscaler_bounds(snapshot: &Snapshot, key: &WorkloadKey, replicas: i64) -> i64 {
+    // An autoscaler leaves a workload alone that is scaled to zero.
+    let Some(scaler) = checks::autoscaler(snapshot, key).filter(|_| replicas > 0) else {
+        return replicas;
+    };
+    let min = scaler.spec.min_replicas.unwrap_or(1);
+    replicas.clamp(min, scaler.spec.max_replicas.max(min))
+}
+
+fn set_replicas(new: &mut Snapshot, key: &WorkloadKey, replicas: i64) {
+    let (namespace, name) = (&key.namespace, &key.name);
+    match key.kind.as_str() {
+        "Deployment" => {
+            if let Some(mut deployment) = new.deployments.find(namespace, name).cloned() {
+                deployment.spec.replicas = Some(replicas);
+                new.objects.deployments.store(deployment);
+            }
+        }
+        "StatefulSet" => {
+            if let Some(mut set) = new.stateful_sets.find(namespace, name).cloned() {
+                set.spec.replicas = Some(replicas);
+                new.objects.stateful_sets.store(set);
+            }
+        }
+        _ => {}
+    }
+}
+
+/// Fails if another controller would revert the new number of replicas, or if it is too large.
+fn check_replicas(old: &Snapshot, new: &mut Snapshot, key: &WorkloadKey) -> Result<(), String> {
+    let set = old.replica_sets.find(&key.namespace, &key.name).filter(|_| key.kind == "ReplicaSet");
+    if let Some(owner) = set.and_then(|set| set.metadata.controller()) {
+        let (kind, name) = (&owner.kind, &owner.name);
+        return Err(format!("{kind} {name} writes its ReplicaSets back: change that"));
+    }
+    let (before, after) = (desired(old, key), desired(new, key));
+    if let Some(scaler) = checks::autoscaler(new, key).filter(|_| after > 0) {
+        if before > 0 && after != before && after != within_autoscaler_bounds(new, key, before) {
+            let name = &scaler.metadata.name;
+            return Err(format!("hpa {name} sets the replicas: patch its minReplicas"));
+        }
+        set_replicas(new, key, within_autoscaler_bounds(new, key, after));
+    }
+    match desired(new, key) > before.max(MAX_REPLICAS) {
+        true => Err(format!(
+            "{} would have more than {MAX_REPLICAS} replicas, which is not simulated",
+            key.name
+        )),
+        false => Ok(()),
+    }
+}
+
+/// Returns how many pods a workload's controller runs, or 0 if the workload does not exist.
+fn desired(snapshot: &Snapshot, key: &WorkloadKey) -> i64 {
+    match snapshot.jobs.find(&key.namespace, &key.name).filter(|_| key.kind == "Job") {
+        Some(job) if job.spec.suspend => 0,
+        Some(job) => job::wanted(job).unwrap_or(1),
+        None => replicas::desired(snapshot, key).unwrap_or(0),
+    }
+}
+
+fn recount_budgets(snapshot: &mut Snapshot) {
+    let budgets = snapshot.budgets.seen().iter();
+    let budgets = budgets.map(|budget| altered::recounted(snapshot, budget.clone())).collect();
+    snapshot.objects.budgets.exchange(budgets);
+}
+
+/// Hands each lease of a deleted pod to another Ready pod of the same workload.
+fn move_leases(old: &Snapshot, new: &mut Snapshot) {
+    let mut moved = Vec::new();
+    for lease in new.leases.seen() {
+        let (namespace, identity) = (&lease.metadata.namespace, &lease.spec.holder_identity);
+        let name = identity.split_once('_').map_or(identity.as_str(), |(name, _)| name);
+        let gone =
+            old.pods.find(namespace, name).filter(|_| new.pods.find(namespace, name).is_none());
+        let Some(workload) = gone.and_then(|pod| workloads::key(old, pod)) else { continue };
+        let is_sibling = |pod: &&Pod| workloads::key(new, pod).as_ref() == Some(&workload);
+        if let Some(next) = new.pods.seen_in(namespace).filter(|pod| pod.ready()).find(is_sibling) {
+            let mut lease = lease.clone();
+            lease.spec.holder_identity = identity.replacen(name, &next.metadata.name, 1);
+            moved.push(lease);
+        }
+    }
+    new.objects.leases.exchange(moved);
+}

@@ -1,0 +1,175 @@
+//! Reads manifests from files, directories and standard input.
+//!
+//! Charts contain Secrets, so no error from this module quotes its input.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::fs::{self, File};
+use std::io::{self, Read};
+use std::path::Path;
+use std::rc::Rc;
+use std::sync::{Mutex, PoisonError};
+
+use serde_json::Value;
+use serde_saphyr::options::DuplicateKeyPolicy;
+
+use crate::values::source::Source;
+
+/// The path that means standard input.
+pub(super) const STDIN: &str = "-";
+
+/// Size limit of one input. The largest public charts render to a few MiB.
+const MAX_BYTES: u64 = 64 << 20;
+
+/// Contents of the pipes that were read, by path. A pipe can be read only once, but `--watch`
+/// applies the changes again for every answer.
+static PIPES: Mutex<BTreeMap<String, Vec<u8>>> = Mutex::new(BTreeMap::new());
+
+/// A path, and whether its subdirectories are read.
+type InputKey = (String, bool);
+
+/// A cache of parsed inputs, so that all seeds see the same manifests.
+#[derive(Debug, Default)]
+pub(super) struct Inputs {
+    may_read_stdin: bool,
+    parsed: RefCell<BTreeMap<InputKey, Rc<[Value]>>>,
+}
+
+impl Inputs {
+    pub(super) fn with_stdin() -> Self {
+        Self { may_read_stdin: true, ..Self::default() }
+    }
+
+    /// Returns the objects at a path, with lists flattened.
+    pub(super) fn read(&self, path: &str, recursive: bool) -> Result<Rc<[Value]>, String> {
+        let key = (path.to_owned(), recursive);
+        if let Some(objects) = self.parsed.borrow().get(&key) {
+            return Ok(objects.clone());
+        }
+        let objects: Rc<[Value]> = if path == STDIN && !self.may_read_stdin {
+            return Err("standard input is not available".to_owned());
+        } else if path != STDIN && Path::new(path).is_dir() {
+            read_directory(Path::new(path), recursive)?.into()
+        } else {
+            read_file(path)?.into()
+        };
+        if objects.is_empty() {
+            return Err(format!("{} holds no object", name(path)));
+        }
+        self.parsed.borrow_mut().insert(key, objects.clone());
+        Ok(objects)
+    }
+}
+
+/// Returns how a path is called in messages.
+pub(super) fn name(path: &str) -> &str {
+    if path == STDIN { "standard input" } else { path }
+}
+
+/// Reads the files that `kubectl apply -f DIRECTORY` reads, in the same order.
+fn read_directory(directory: &Path, recursive: bool) -> Result<Vec<Value>, String> {
+    let shown = directory.display();
+    for (file, command) in
+        [("Chart.yaml", "helm template"), ("kustomization.yaml", "kubectl kustomize")]
+    {
+        if directory.join(file).is_file() {
+            return Err(format!(
+                "{shown} must be rendered first: pipe `{command}` into `--with -`"
+            ));
+        }
+    }
+    let entries = fs::read_dir(directory).and_then(Iterator::collect::<io::Result<Vec<_>>>);
+    let mut entries = entries.map_err(|error| format!("cannot read {shown}: {error}"))?;
+    entries.sort_by_key(fs::DirEntry::file_name);
+    let mut objects = Vec::new();
+    for entry in entries {
+        let path = entry.path();
+        // `file_type` does not follow symbolic links, so a link cannot cause a loop.
+        if entry.file_type().is_ok_and(|it| it.is_dir()) {
+            if recursive {
+                objects.extend(read_directory(&path, true)?);
+            }
+        } else if path.extension().is_some_and(|it| it == "yaml" || it == "yml" || it == "json") {
+            objects.extend(read_file(&path.to_string_lossy())?);
+        }
+    }
+    Ok(objects)
+}
+
+fn read_file(path: &str) -> Result<Vec<Value>, String> {
+    let name = name(path);
+    let bytes = read_bytes(path).map_err(|error| format!("cannot read {name}: {error}"))?;
+    let source = Source::decode(name, &bytes).map_err(|error| format!("{name}: {}", error.what))?;
+    let mut objects = Vec::new();
+    for mut document in parse(&source.text).map_err(|why| format!("cannot read {name}: {why}"))? {
+        match document.get_mut("items").map(Value::take) {
+            Some(Value::Array(items)) => objects.extend(items),
+            _ if document.is_null() => {}
+            _ => objects.push(document),
+        }
+    }
+    match objects.iter().position(|object| !object["kind"].is_string()) {
+        Some(index) => {
+            Err(format!("object {} of {name} is no manifest: it has no kind", index + 1))
+        }
+        None => Ok(objects),
+    }
+}
+
+fn read_bytes(path: &str) -> io::Result<Vec<u8>> {
+    if path != STDIN && Path::new(path).is_file() {
+        return read_limited(File::open(path)?);
+    }
+    let mut pipes = PIPES.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some(bytes) = pipes.get(path) {
+        return Ok(bytes.clone());
+    }
+    let bytes = match path {
+        STDIN => read_limited(io::stdin().lock())?,
+        _ => read_limited(File::open(path)?)?,
+    };
+    pipes.insert(path.to_owned(), bytes.clone());
+    Ok(bytes)
+}
+
+fn read_limited(reader: impl Read) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    reader.take(MAX_BYTES + 1).read_to_end(&mut bytes)?;
+    if bytes.len() as u64 > MAX_BYTES {
+        return Err(io::Error::other(format!("over the limit of {} MiB", MAX_BYTES >> 20)));
+    }
+    Ok(bytes)
+}
+
+/// Parses YAML documents, or the manifest in the output of `helm upgrade --dry-run`.
+fn parse(text: &str) -> Result<Vec<Value>, String> {
+    let (header, yaml) = match text.split_once("\nMANIFEST:\n") {
+        Some((header, rest)) if header.lines().any(|line| line.starts_with("REVISION: ")) => {
+            (header.lines().count() + 1, rest.split("\nNOTES:\n").next().unwrap_or(rest))
+        }
+        _ => (0, text),
+    };
+    let options = serde_saphyr::options! {
+        // `MAX_BYTES` bounds these already, and the defaults are too low for a chart with CRDs.
+        budget: serde_saphyr::budget! {
+            max_events: usize::MAX,
+            max_nodes: usize::MAX,
+            max_documents: usize::MAX,
+        },
+        // Charts often repeat a label, and Helm accepts that.
+        duplicate_keys: DuplicateKeyPolicy::LastWins,
+        with_snippet: false,
+    };
+    serde_saphyr::from_multiple_with_options(yaml, options).map_err(|error| {
+        error.location().map_or_else(
+            || "invalid YAML".to_owned(),
+            |at| {
+                format!(
+                    "invalid YAML at line {}, column {}",
+                    at.line() + header as u64,
+                    at.column()
+                )
+            },
+        )
+    })
+}

@@ -1,0 +1,173 @@
+//! The part of kubectl's command line that `--with` accepts.
+
+use clap::error::ErrorKind;
+use clap::{Args, Parser, Subcommand};
+
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::remediation::what_if::patch::PatchType;
+
+const SUPPORTED: &str = "scale, cordon, uncordon, delete, patch, label, annotate, taint, apply, \
+    create, rollout";
+
+#[derive(Parser)]
+#[command(name = "kubectl", disable_help_flag = true, disable_help_subcommand = true)]
+pub(super) struct Command {
+    #[command(flatten)]
+    pub connection: ConnectionFlags,
+    #[arg(long, global = true)]
+    field_manager: Option<String>,
+    #[command(subcommand)]
+    pub verb: Verb,
+}
+
+impl Command {
+    pub(super) fn from_line(line: &str) -> Result<Self, String> {
+        let words = shlex::split(line).ok_or("a quote is not closed")?;
+        if words.first().is_none_or(|word| word != "kubectl") {
+            return Err("it is neither a file nor a kubectl command".to_owned());
+        }
+        Self::try_parse_from(words).map_err(|error| {
+            let text = error.to_string();
+            let lines = text.lines().take_while(|line| !line.starts_with("Usage")).map(str::trim);
+            let message = Vec::from_iter(lines.filter(|line| !line.is_empty())).join(" ");
+            let message = message.trim_start_matches("error: ");
+            match error.kind() {
+                ErrorKind::InvalidSubcommand => {
+                    format!("{message}; these can be simulated: {SUPPORTED}")
+                }
+                _ => message.to_owned(),
+            }
+        })
+    }
+}
+
+#[derive(Subcommand)]
+pub(super) enum Verb {
+    Scale {
+        #[command(flatten)]
+        objects: Objects,
+        #[arg(long)]
+        replicas: u32,
+        #[arg(long)]
+        current_replicas: Option<i64>,
+        #[arg(long)]
+        timeout: Option<String>,
+    },
+    Cordon(Objects),
+    Uncordon(Objects),
+    Delete(Delete),
+    Patch {
+        #[arg(required = true)]
+        words: Vec<String>,
+        #[arg(short, long)]
+        patch: String,
+        #[arg(long = "type", default_value = "strategic")]
+        patch_type: PatchType,
+    },
+    Label(Pairs),
+    Annotate(Pairs),
+    Taint(Pairs),
+    Apply {
+        #[command(flatten)]
+        files: Files,
+        #[arg(long)]
+        server_side: bool,
+        #[arg(long, requires = "server_side")]
+        force_conflicts: bool,
+    },
+    Create {
+        #[command(subcommand)]
+        object: Option<NewObject>,
+        #[command(flatten)]
+        files: Files,
+    },
+    #[command(subcommand)]
+    Rollout(Rollout),
+    Wait(Ignored),
+    Drain(Ignored),
+}
+
+/// `TYPE NAME…`, `TYPE/NAME…`, or `TYPE` with a selector.
+#[derive(Args, Clone, Default)]
+pub(super) struct Objects {
+    #[arg(num_args = 0..)]
+    pub words: Vec<String>,
+    #[arg(short = 'l', long)]
+    pub selector: Option<String>,
+    #[arg(long, conflicts_with = "selector")]
+    pub all: bool,
+}
+
+#[derive(Args)]
+pub(super) struct Delete {
+    #[command(flatten)]
+    pub objects: Objects,
+    #[command(flatten)]
+    pub files: Files,
+    #[arg(long, num_args = 0..=1, require_equals = true)]
+    wait: Option<Option<String>>,
+    #[arg(long, num_args = 0..=1, require_equals = true)]
+    pub cascade: Option<Option<String>>,
+    #[arg(long)]
+    pub grace_period: Option<i64>,
+    #[arg(long)]
+    timeout: Option<String>,
+    #[arg(long)]
+    pub force: bool,
+    #[arg(long, conflicts_with = "grace_period")]
+    pub now: bool,
+    #[arg(long)]
+    pub ignore_not_found: bool,
+}
+
+/// Objects, followed by the labels, annotations or taints to set or remove.
+#[derive(Args)]
+pub(super) struct Pairs {
+    #[command(flatten)]
+    pub objects: Objects,
+    #[arg(long, num_args = 0..=1, require_equals = true, default_value = "false")]
+    #[arg(default_missing_value = "true", action = clap::ArgAction::Set)]
+    pub overwrite: bool,
+}
+
+#[derive(Args)]
+pub(super) struct Files {
+    #[arg(short = 'f', long = "filename")]
+    pub paths: Vec<String>,
+    #[arg(short = 'R', long)]
+    pub recursive: bool,
+}
+
+#[derive(Subcommand)]
+pub(super) enum NewObject {
+    #[command(name = "poddisruptionbudget", visible_alias = "pdb")]
+    Budget(NewBudget),
+}
+
+#[derive(Args)]
+pub(super) struct NewBudget {
+    pub name: String,
+    #[arg(long)]
+    pub selector: String,
+    #[arg(long, required_unless_present = "max_unavailable")]
+    pub min_available: Option<String>,
+    #[arg(long, conflicts_with = "min_available")]
+    pub max_unavailable: Option<String>,
+}
+
+#[derive(Subcommand)]
+pub(super) enum Rollout {
+    Restart(Objects),
+    Pause(Objects),
+    Resume(Objects),
+    Status(Ignored),
+    History(Ignored),
+    Undo(Ignored),
+}
+
+/// The arguments of a command that changes nothing, or is rejected anyway.
+#[derive(Args)]
+pub(super) struct Ignored {
+    #[arg(num_args = 0.., trailing_var_arg = true, allow_hyphen_values = true)]
+    words: Vec<String>,
+}

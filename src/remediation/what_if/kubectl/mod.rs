@@ -1,0 +1,327 @@
+//! Turns a `kubectl` command into edits, and rejects what kubectl rejects.
+
+mod args;
+mod pairs;
+mod targets;
+
+use jiff::Timestamp;
+use serde_json::{Value, json};
+
+use crate::cluster::kinds::Kind;
+use crate::cluster::objects::SelectorOperator;
+use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::selectors;
+use crate::text::arguments;
+
+use super::edit::{Edit, existing, items, was_read};
+use super::manifest::{Manifests, Omitted};
+use super::{Invocation, patch, validation};
+
+use args::{Command, Delete, Files, NewBudget, NewObject, Objects, Rollout, Verb};
+use targets::Targets;
+
+const RESTARTED_AT: &str = "kubectl.kubernetes.io/restartedAt";
+
+/// What a command does to the cluster.
+pub(super) enum Effect {
+    Edits(Vec<Edit>),
+    Apply(Manifests),
+}
+
+/// Splits a script into commands. A pasted plan ends at its `kubectl drain`, since the drain is
+/// what is being predicted.
+pub(super) fn lines(script: &str) -> Vec<String> {
+    let joined = script.replace("\\\n", " ");
+    let lines = joined.lines().map(|line| line.trim().trim_start_matches("$ "));
+    let mut lines =
+        Vec::from_iter(lines.filter(|line| !line.starts_with('#')).flat_map(split_chain));
+    if let Some(drain) = lines.iter().position(|line| is_drain(line)).filter(|at| *at > 0) {
+        lines.truncate(drain);
+    }
+    lines
+}
+
+fn is_drain(line: &str) -> bool {
+    // The plugin's own `drain` does not parse as a kubectl command, and neither does a shell loop.
+    line.contains(" drain ")
+        && Command::from_line(line).ok().is_none_or(|it| matches!(it.verb, Verb::Drain(_)))
+}
+
+/// Splits a line at `&&`.
+fn split_chain(line: &str) -> Vec<String> {
+    let words = arguments(line);
+    let commands = words.split(|word| *word == "&&").filter(|command| !command.is_empty());
+    commands.map(|command| command.join(" ")).collect()
+}
+
+/// Shortens a rejected command that may hold a Secret's data, for use in an error message.
+pub(super) fn redacted(line: &str) -> String {
+    let is_secret =
+        |word: &str| word.split(['/', '.']).any(|it| matches!(it, "secret" | "secrets"));
+    let words = arguments(line);
+    let end = match line.starts_with("kubectl ") {
+        true => words.iter().position(|word| is_secret(&word.to_lowercase())).map(|at| at + 1),
+        // A manifest that was passed as text instead of as a file.
+        false => line.contains([':', '{']).then_some(0),
+    };
+    match end.filter(|end| *end < words.len()) {
+        Some(end) => [&words[..end], &["…"]].concat().join(" "),
+        None => line.to_owned(),
+    }
+}
+
+/// Returns whether a command changes the cluster in a way that can be simulated. An uncordon does
+/// not count, because it follows every maintenance anyway.
+pub fn may_help(snapshot: &Snapshot, line: &str) -> bool {
+    !line.contains(" uncordon ") && edits(snapshot, line).is_ok_and(|edits| !edits.is_empty())
+}
+
+/// Returns the edits of a command that this program printed.
+///
+/// # Errors
+/// Fails if the command would be rejected, or cannot be simulated.
+pub fn edits(snapshot: &Snapshot, line: &str) -> Result<Vec<Edit>, String> {
+    match evaluate(snapshot, line, &Invocation::default())? {
+        Effect::Edits(edits) => Ok(edits),
+        Effect::Apply(manifests) => manifests.edits(snapshot, Omitted::Kept),
+    }
+}
+
+/// Parses and validates a command.
+pub(super) fn evaluate(
+    snapshot: &Snapshot,
+    line: &str,
+    invocation: &Invocation,
+) -> Result<Effect, String> {
+    let command = Command::from_line(line)?;
+    let flag = command.connection.namespace.as_deref().filter(|it| !it.is_empty());
+    let targets = Targets { snapshot, namespace: flag.unwrap_or(invocation.namespace()) };
+    let read = |files: &Files| read_manifests(files, flag, invocation);
+    let edits = match command.verb {
+        Verb::Scale { objects, replicas, current_replicas, .. } => {
+            scale(&targets, &objects, replicas, current_replicas)?
+        }
+        Verb::Cordon(nodes) => cordon(&targets, &nodes, true)?,
+        Verb::Uncordon(nodes) => cordon(&targets, &nodes, false)?,
+        Verb::Delete(flags) if flags.files.paths.is_empty() => {
+            return delete(snapshot, targets.resolve(&flags.objects, None)?, &flags);
+        }
+        Verb::Delete(flags) => return delete(snapshot, read(&flags.files)?.objects, &flags),
+        Verb::Patch { words, patch, patch_type } => {
+            let patch: Value = serde_saphyr::from_str(&patch)
+                .map_err(|error| format!("the patch: {}", error.without_snippet()))?;
+            let objects = Objects { words, ..Objects::default() };
+            targets.change(&objects, None, |kind, it| patch::apply(kind, it, &patch, patch_type))?
+        }
+        Verb::Label(pairs) => pairs::set_metadata(&targets, &pairs, "labels")?,
+        Verb::Annotate(pairs) => pairs::set_metadata(&targets, &pairs, "annotations")?,
+        Verb::Taint(pairs) => pairs::taint(&targets, &pairs)?,
+        Verb::Apply { files, .. } => {
+            let manifests = read(&files)?;
+            require_namespaces(snapshot, &manifests.objects)?;
+            return Ok(Effect::Apply(manifests));
+        }
+        Verb::Create { object, files } => {
+            let manifests = match object {
+                Some(NewObject::Budget(it)) => Manifests::new(&[budget(&it)?], targets.namespace)?,
+                None => read(&files)?,
+            };
+            require_namespaces(snapshot, &manifests.objects)?;
+            return match manifests.objects.iter().find(|it| it.current(snapshot).is_some()) {
+                Some(it) => {
+                    Err(format!("{} \"{}\" already exists", it.kind.info().plural, it.name))
+                }
+                None => Ok(Effect::Apply(manifests)),
+            };
+        }
+        Verb::Rollout(Rollout::Restart(objects)) => restart(&targets, objects)?,
+        Verb::Rollout(Rollout::Pause(objects)) => pause(&targets, &objects, true)?,
+        Verb::Rollout(Rollout::Resume(objects)) => pause(&targets, &objects, false)?,
+        Verb::Rollout(Rollout::Undo(_)) => return Err("a rollback is not simulated".to_owned()),
+        // Every change is simulated to its end, so there is nothing to wait for.
+        Verb::Rollout(Rollout::Status(_) | Rollout::History(_)) | Verb::Wait(_) => Vec::new(),
+        Verb::Drain(_) => return Err("name the nodes of a drain as arguments instead".to_owned()),
+    };
+    let admitted = edits.into_iter().map(|edit| validation::admit(snapshot, edit));
+    admitted.collect::<Result<_, _>>().map(Effect::Edits)
+}
+
+/// Reads the files of `-f`. `flag` is the command's `-n`.
+fn read_manifests(
+    files: &Files,
+    flag: Option<&str>,
+    invocation: &Invocation,
+) -> Result<Manifests, String> {
+    if files.paths.is_empty() {
+        return Err("name a file with -f".to_owned());
+    }
+    let mut documents = Vec::new();
+    for path in &files.paths {
+        documents.extend_from_slice(&invocation.inputs.read(path, files.recursive)?);
+    }
+    let manifests = Manifests::new(&documents, flag.unwrap_or(invocation.namespace()))?;
+    let mut namespaced = manifests.objects.iter().filter(|it| !it.namespace.is_empty());
+    match namespaced.find(|it| flag.is_some_and(|flag| flag != it.namespace)) {
+        Some(it) => Err(format!(
+            "{} {} is in namespace {}, which does not match -n",
+            it.kind.info().kind,
+            it.name,
+            it.namespace
+        )),
+        None => Ok(manifests),
+    }
+}
+
+/// Fails if an object would be created in a namespace that does not exist.
+fn require_namespaces(snapshot: &Snapshot, objects: &[Edit]) -> Result<(), String> {
+    // Every cluster has `default`. Files without it list only some namespaces.
+    if snapshot.namespaces.find("", "default").is_none() || !was_read(snapshot, Kind::Namespace, "")
+    {
+        return Ok(());
+    }
+    let created =
+        |name: &str| objects.iter().any(|it| it.kind == Kind::Namespace && it.name == name);
+    let mut namespaces = objects.iter().map(|it| it.namespace.as_str()).filter(|it| !it.is_empty());
+    match namespaces.find(|name| snapshot.namespaces.find("", name).is_none() && !created(name)) {
+        Some(name) => Err(format!("namespaces \"{name}\" not found")),
+        None => Ok(()),
+    }
+}
+
+fn scale(
+    targets: &Targets<'_>,
+    objects: &Objects,
+    replicas: u32,
+    precondition: Option<i64>,
+) -> Result<Vec<Edit>, String> {
+    targets.change(objects, None, |kind, object| {
+        if !matches!(
+            kind,
+            Kind::Deployment | Kind::StatefulSet | Kind::ReplicaSet | Kind::ReplicationController
+        ) {
+            return Err(format!("{} cannot be scaled", kind.info().plural));
+        }
+        let current = object["spec"]["replicas"].as_i64().unwrap_or(1);
+        if precondition.is_some_and(|expected| expected >= 0 && expected != current) {
+            return Err(format!("kubectl rejects it, as --current-replicas is not {current}"));
+        }
+        object["spec"]["replicas"] = replicas.into();
+        Ok(())
+    })
+}
+
+fn cordon(targets: &Targets<'_>, nodes: &Objects, cordoned: bool) -> Result<Vec<Edit>, String> {
+    targets.change(nodes, Some(Kind::Node), |kind, node| {
+        if kind != Kind::Node {
+            return Err("only nodes can be cordoned".to_owned());
+        }
+        node["spec"]["unschedulable"] = cordoned.into();
+        Ok(())
+    })
+}
+
+fn restart(targets: &Targets<'_>, mut objects: Objects) -> Result<Vec<Edit>, String> {
+    // A type without a name restarts every workload of that type in the namespace.
+    objects.all |= matches!(objects.words.as_slice(), [word] if !word.contains('/'));
+    targets.change(&objects, None, |kind, object| {
+        if !matches!(kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet) {
+            return Err(format!("{} cannot be restarted", kind.info().plural));
+        }
+        if object["spec"]["paused"] == true {
+            return Err("a paused Deployment cannot be restarted; resume it first".to_owned());
+        }
+        object["spec"]["template"]["metadata"]["annotations"][RESTARTED_AT] = "now".into();
+        Ok(())
+    })
+}
+
+fn pause(targets: &Targets<'_>, objects: &Objects, paused: bool) -> Result<Vec<Edit>, String> {
+    targets.change(objects, None, |kind, object| {
+        if kind != Kind::Deployment {
+            return Err("only Deployments can be paused and resumed".to_owned());
+        }
+        if (object["spec"]["paused"] == true) == paused {
+            return Err(format!("it is {} paused", if paused { "already" } else { "not" }));
+        }
+        object["spec"]["paused"] = paused.into();
+        Ok(())
+    })
+}
+
+fn delete(snapshot: &Snapshot, targets: Vec<Edit>, flags: &Delete) -> Result<Effect, String> {
+    match flags.cascade.as_ref().and_then(Option::as_deref) {
+        None | Some("background" | "foreground" | "true") => {}
+        Some("orphan" | "false") => {
+            return Err("pods that lose their controller are not simulated".to_owned());
+        }
+        Some(other) => return Err(format!("{other} is not a value of --cascade")),
+    }
+    let immediate = flags.force && !flags.now && flags.grace_period.is_none_or(|it| it <= 0);
+    let mut edits = Vec::new();
+    for mut edit in targets {
+        let mut object = match existing(snapshot, edit.kind, &edit.namespace, &edit.name) {
+            Err(_) if flags.ignore_not_found && was_read(snapshot, edit.kind, &edit.namespace) => {
+                continue;
+            }
+            found => found?,
+        };
+        if edit.kind == Kind::Namespace {
+            return Err("what a namespace takes along is not simulated".to_owned());
+        }
+        edit.object = stays_terminating(snapshot, &edit, &object, immediate).then(|| {
+            let now = snapshot.observed_at.unwrap_or_else(Timestamp::now);
+            if object["metadata"]["deletionTimestamp"].is_null() {
+                object["metadata"]["deletionTimestamp"] = now.to_string().into();
+            }
+            object
+        });
+        edits.push(edit);
+    }
+    Ok(Effect::Edits(edits))
+}
+
+/// Returns whether a deleted object stays, because a finalizer or a dead kubelet holds it.
+fn stays_terminating(snapshot: &Snapshot, edit: &Edit, object: &Value, immediate: bool) -> bool {
+    let metadata = &object["metadata"];
+    let mut pods = snapshot.pods.seen_in(&edit.namespace).iter();
+    let is_held = match edit.kind {
+        Kind::Pod => {
+            let pod = snapshot.pods.find(&edit.namespace, &edit.name);
+            !immediate && pod.is_some_and(|pod| !pod.finished() && !snapshot.node_answers(pod))
+        }
+        Kind::PersistentVolumeClaim => pods.any(|pod| {
+            let mut claims = pod.spec.volumes.iter().flat_map(|it| &it.persistent_volume_claim);
+            pod.node().is_some() && claims.any(|claim| claim.claim_name == edit.name)
+        }),
+        _ => false,
+    };
+    // Deleting an object again does not remove the finalizer that it is waiting for.
+    is_held
+        || !metadata["deletionTimestamp"].is_null() && !items(&metadata["finalizers"]).is_empty()
+}
+
+/// Builds the manifest of `kubectl create poddisruptionbudget`.
+fn budget(flags: &NewBudget) -> Result<Value, String> {
+    if flags.selector.is_empty() || flags.selector.contains("!=") {
+        return Err("--selector must not be empty, and does not support !=".to_owned());
+    }
+    let mut selector = selectors::parse(&flags.selector).map_err(|error| error.to_string())?;
+    for requirement in std::mem::take(&mut selector.match_expressions) {
+        match (requirement.operator, requirement.values.as_slice()) {
+            (SelectorOperator::In, [value]) => {
+                selector.match_labels.insert(requirement.key.as_str().into(), value.into());
+            }
+            _ => selector.match_expressions.push(requirement),
+        }
+    }
+    let threshold = |text: &String| text.parse::<i64>().map_or_else(|_| json!(text), Value::from);
+    Ok(json!({
+        "apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
+        "metadata": {"name": flags.name},
+        "spec": {
+            "selector": selector,
+            "minAvailable": flags.min_available.as_ref().map(threshold),
+            "maxUnavailable": flags.max_unavailable.as_ref().map(threshold),
+        },
+    }))
+}

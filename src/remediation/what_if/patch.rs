@@ -1,0 +1,234 @@
+//! The three patch types of the API server.
+//!
+//! The strategic merge patch follows `k8s.io/apimachinery/pkg/util/strategicpatch/patch.go`. Its
+//! merge keys come from the `patchStrategy` and `patchMergeKey` tags in `k8s.io/api`.
+
+use clap::ValueEnum;
+use json_patch::{AddOperation, PatchOperation};
+use serde_json::{Map, Value};
+
+use crate::cluster::kinds::Kind;
+
+use super::edit::items;
+
+/// The values of `kubectl patch --type`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub(super) enum PatchType {
+    Strategic,
+    Merge,
+    Json,
+}
+
+/// Applies a patch to an object.
+pub(super) fn apply(
+    kind: Kind,
+    object: &mut Value,
+    patch: &Value,
+    patch_type: PatchType,
+) -> Result<(), String> {
+    match patch_type {
+        PatchType::Json => json(object, patch),
+        _ if !patch.is_object() => Err("the patch must be an object".to_owned()),
+        PatchType::Strategic if is_custom_resource(kind) => {
+            Err("a custom resource takes no strategic merge patch; add --type merge".to_owned())
+        }
+        PatchType::Strategic => Merger { kind, is_manifest: false }.merge("", object, patch),
+        PatchType::Merge => {
+            json_patch::merge(object, patch);
+            Ok(())
+        }
+    }
+}
+
+/// Merges a manifest into an object, as `kubectl apply` does.
+pub(super) fn merge_manifest(
+    kind: Kind,
+    object: &mut Value,
+    manifest: &Value,
+) -> Result<(), String> {
+    Merger { kind, is_manifest: true }.merge("", object, manifest)
+}
+
+fn is_custom_resource(kind: Kind) -> bool {
+    matches!(kind, Kind::EtcdMember | Kind::NodeClaim | Kind::Machine)
+}
+
+fn json(object: &mut Value, patch: &Value) -> Result<(), String> {
+    let patch: json_patch::Patch =
+        serde_json::from_value(patch.clone()).map_err(|error| format!("the patch: {error}"))?;
+    for operation in patch.0 {
+        let path = operation.path().to_string();
+        // Snapshots drop ConfigMap and Secret volumes, which shifts the indexes of the others.
+        if path.split_once("/spec/volumes/").is_some_and(|(_, rest)| rest != "-") {
+            return Err("volumes cannot be patched by index; use a strategic merge patch".into());
+        }
+        let parent = path.rsplit_once('/').and_then(|(parent, _)| object.pointer(parent));
+        let operation = match operation {
+            // Unlike RFC 6902, the API server lets `replace` add a missing key.
+            PatchOperation::Replace(replace) if parent.is_some_and(Value::is_object) => {
+                PatchOperation::Add(AddOperation { path: replace.path, value: replace.value })
+            }
+            other => other,
+        };
+        json_patch::patch(object, &[operation]).map_err(|error| {
+            format!(
+                "the patch fails at {path}: {} (only fields that affect a drain are read)",
+                error.kind
+            )
+        })?;
+    }
+    Ok(())
+}
+
+/// A strategic merge into an object of one kind.
+struct Merger {
+    kind: Kind,
+    /// Whether the patch is a whole manifest, for which kubectl adds `$retainKeys` itself.
+    is_manifest: bool,
+}
+
+impl Merger {
+    /// Merges `patch` into `target`, which is the value of `field`.
+    fn merge(&self, field: &str, target: &mut Value, patch: &Value) -> Result<(), String> {
+        *target = match (patch, target.take()) {
+            (Value::Object(patch), Value::Object(old)) if !self.replaces(field, patch) => {
+                self.merge_map(old, patch)?
+            }
+            (Value::Object(patch), _) => self.merge_map(Map::new(), patch)?,
+            (Value::Array(patch), old) => self.merge_list(field, items(&old), patch)?.into(),
+            (scalar, _) => scalar.clone(),
+        };
+        Ok(())
+    }
+
+    /// Returns whether a map in the patch replaces the old map instead of being merged into it.
+    fn replaces(&self, field: &str, patch: &Map<String, Value>) -> bool {
+        match field {
+            "selector" => self.kind == Kind::PodDisruptionBudget,
+            "strategy" => self.is_manifest && patch.get("type").is_some_and(|it| it == "Recreate"),
+            "volumes" => self.is_manifest,
+            _ => false,
+        }
+    }
+
+    fn merge_map(
+        &self,
+        mut target: Map<String, Value>,
+        patch: &Map<String, Value>,
+    ) -> Result<Value, String> {
+        match patch.get("$patch") {
+            None => {}
+            Some(directive) if directive == "replace" => target.clear(),
+            Some(directive) if directive == "delete" => return Ok(Map::new().into()),
+            Some(directive) => return Err(format!("unknown patch type: {directive}")),
+        }
+        if let Some(retained) = patch.get("$retainKeys") {
+            target.retain(|key, _| items(retained).iter().any(|name| name == key));
+        }
+        for (key, value) in patch {
+            if let Some(list) = key.strip_prefix("$deleteFromPrimitiveList/") {
+                if let Some(list) = target.get_mut(list).and_then(Value::as_array_mut) {
+                    list.retain(|item| !items(value).contains(item));
+                }
+            } else if value.is_null() {
+                target.remove(key);
+            } else if value.get("$patch").is_some() && !target.contains_key(key) {
+                // The API server drops a map with a directive if there is nothing to apply it to.
+                continue;
+            } else if !key.starts_with('$') {
+                self.merge(key, target.entry(key).or_insert(Value::Null), value)?;
+            }
+        }
+        Ok(target.into())
+    }
+
+    /// Returns the key that identifies the elements of a list, or `None` if the list is atomic.
+    fn merge_key(&self, field: &str) -> Option<&'static str> {
+        match field {
+            "ports" if self.kind == Kind::Service => Some("port"),
+            "ports" if self.kind == Kind::EndpointSlice => None,
+            "ports" => Some("containerPort"),
+            "containers" | "initContainers" | "volumes" | "env" | "imagePullSecrets"
+            | "schedulingGates" | "resourceClaims" | "webhooks" | "matchConditions"
+            | "variables" => Some("name"),
+            "topologySpreadConstraints" => Some("topologyKey"),
+            "ownerReferences" => Some("uid"),
+            _ => None,
+        }
+    }
+
+    fn merge_list(
+        &self,
+        field: &str,
+        old: &[Value],
+        patch: &[Value],
+    ) -> Result<Vec<Value>, String> {
+        if field == "finalizers" {
+            let kept = old.iter().filter(|item| !patch.contains(item));
+            return Ok(patch.iter().chain(kept).cloned().collect());
+        }
+        let key = self.merge_key(field).filter(|_| !is_custom_resource(self.kind));
+        let Some(key) = key else { return Ok(patch.to_vec()) };
+        let (directives, elements): (Vec<&Value>, Vec<&Value>) =
+            patch.iter().partition(|item| item.get("$patch").is_some());
+        // A manifest may repeat a key, such as one port for TCP and UDP. Merging would lose one.
+        let repeats_key = elements
+            .iter()
+            .enumerate()
+            .any(|(index, item)| elements[..index].iter().any(|other| other[key] == item[key]));
+        if directives.iter().any(|item| item["$patch"] == "replace")
+            || self.is_manifest && repeats_key
+        {
+            return Ok(elements.into_iter().cloned().collect());
+        }
+        if patch.iter().any(|item| item.get(key).is_none()) {
+            return Err(format!("an element of {field} lacks its merge key, {key}"));
+        }
+        let mut merged = old.to_vec();
+        for directive in directives {
+            if directive["$patch"] != "delete" {
+                return Err(format!("unknown patch type: {}", directive["$patch"]));
+            }
+            merged.retain(|item| item[key] != directive[key]);
+        }
+        for element in &elements {
+            let index = merged.iter().position(|item| item[key] == element[key]);
+            let index = index.unwrap_or(merged.len());
+            merged.resize(merged.len().max(index + 1), Value::Null);
+            self.merge(field, &mut merged[index], element)?;
+        }
+        Ok(in_server_order(merged, old, &elements, key))
+    }
+}
+
+/// Orders a merged list as the API server does (`normalizeElementOrder`): patched elements keep the
+/// order of the patch, and new ones come before the untouched ones. A later JSON patch depends on
+/// this order.
+fn in_server_order(merged: Vec<Value>, old: &[Value], patch: &[&Value], key: &str) -> Vec<Value> {
+    let in_patch = |item: &Value| patch.iter().position(|other| other[key] == item[key]);
+    let in_old = |item: &Value| old.iter().position(|other| other[key] == item[key]);
+    let (mut patched, untouched): (Vec<Value>, Vec<Value>) =
+        merged.into_iter().partition(|item| in_patch(item).is_some());
+    patched.sort_by_key(in_patch);
+    let mut untouched = untouched.into_iter().peekable();
+    let mut ordered = Vec::new();
+    for item in patched {
+        while let Some(earlier) = untouched.next_if(|other| in_old(other) < in_old(&item)) {
+            ordered.push(earlier);
+        }
+        ordered.push(item);
+    }
+    ordered.extend(untouched);
+    ordered
+}
+
+/// Returns whether `value` has every field that is set in `other`, whatever their values.
+pub(super) fn has_fields_of(value: &Value, other: &Value) -> bool {
+    match other {
+        Value::Object(fields) => fields.iter().all(|(key, it)| has_fields_of(&value[key], it)),
+        Value::Array(list) => list.iter().enumerate().all(|(at, it)| has_fields_of(&value[at], it)),
+        scalar => {
+            !value.is_null() || scalar.is_null() || scalar == "" || scalar == false || scalar == 0
+        }
+    }
+}

@@ -1,0 +1,474 @@
+//! Rejects what the API server rejects (`pkg/apis/*/validation/validation.go`), for the fields that
+//! snapshots hold.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+
+use crate::cluster::kinds::Kind;
+use crate::cluster::objects::{LabelSelector, QuantityText, StringMap, from_json};
+use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::quantity::Quantity;
+use crate::kubernetes::selectors;
+
+use super::edit::{Edit, items, text};
+
+pub(super) const TAINT_EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
+
+/// Returns an edit as the API server would store it.
+///
+/// # Errors
+/// Fails if the API server would reject it.
+pub(super) fn admit(snapshot: &Snapshot, mut edit: Edit) -> Result<Edit, String> {
+    let current = edit.current(snapshot);
+    let Some(mut object) = edit.object.take() else { return Ok(edit) };
+    let invalid = |why: &str| format!("{} {} is invalid: {why}", edit.kind.info().kind, edit.name);
+    if text(&object["metadata"]["name"]) != edit.name
+        || text(&object["metadata"]["namespace"]) != edit.namespace
+    {
+        return Err(invalid("its name and namespace cannot change"));
+    }
+    keep_server_fields(edit.kind, &mut object, current.as_ref());
+    let mut scratch = Snapshot::default();
+    scratch.objects.store(edit.kind, object.clone()).map_err(|error| {
+        // The position refers to an internal serialization.
+        invalid(error.to_string().split(" at line ").next().unwrap_or_default())
+    })?;
+    // Files may hold abridged objects. Only the problems that the edit introduces count.
+    let known = current.as_ref().map(|current| problems(edit.kind, current)).unwrap_or_default();
+    if let Some(problem) = problems(edit.kind, &object).iter().find(|it| !known.contains(it)) {
+        return Err(invalid(problem));
+    }
+    if let (Some(old), Some(new)) = (&current, edit.current(&scratch))
+        && let Some(field) = changed_immutable_field(edit.kind, old, &new)
+    {
+        return Err(invalid(&format!("spec.{field} is immutable")));
+    }
+    edit.object = Some(object);
+    Ok(edit)
+}
+
+/// Discards writes to `status` and to the metadata that the server owns.
+fn keep_server_fields(kind: Kind, object: &mut Value, current: Option<&Value>) {
+    let Some(current) = current else {
+        // Other new objects keep a status, since no kubelet or provisioner is there to write one.
+        if kind == Kind::Pod {
+            object["status"] = json!({"phase": "Pending"});
+        }
+        return;
+    };
+    if kind == Kind::Pod {
+        restore_default_tolerations(object, current);
+    }
+    object["status"] = current["status"].clone();
+    for field in ["uid", "generation", "creationTimestamp", "deletionTimestamp"] {
+        object["metadata"][field] = current["metadata"][field].clone();
+    }
+    for parent in ["", "/metadata"] {
+        if let Some(fields) = object.pointer_mut(parent).and_then(Value::as_object_mut) {
+            fields.retain(|_, value| !value.is_null());
+        }
+    }
+}
+
+/// Restores the tolerations that the `DefaultTolerationSeconds` plugin adds on every update.
+fn restore_default_tolerations(pod: &mut Value, current: &Value) {
+    let mut tolerations = items(&pod["spec"]["tolerations"]).to_vec();
+    for old in items(&current["spec"]["tolerations"]) {
+        let key = text(&old["key"]);
+        if matches!(key, "node.kubernetes.io/not-ready" | "node.kubernetes.io/unreachable")
+            && old["tolerationSeconds"] == 300
+            && !tolerations.iter().any(|it| it["key"] == key)
+        {
+            tolerations.push(old.clone());
+        }
+    }
+    json_patch::merge(pod, &json!({"spec": {"tolerations": tolerations}}));
+}
+
+/// Returns the first field of `spec` that changed although it is immutable.
+fn changed_immutable_field(kind: Kind, old: &Value, new: &Value) -> Option<String> {
+    let (old, new) = (&comparable(&old["spec"]), &comparable(&new["spec"]));
+    let immutable: &[&str] = match kind {
+        Kind::Pod => return changed_pod_field(old, new),
+        Kind::Deployment => &["selector"],
+        Kind::StatefulSet if old["podManagementPolicy"] != new["podManagementPolicy"] => {
+            return Some("podManagementPolicy".to_owned());
+        }
+        Kind::StatefulSet if claim_names(old) != claim_names(new) => {
+            return Some("volumeClaimTemplates".to_owned());
+        }
+        // The scheduling constraints of a suspended Job may change.
+        Kind::Job if old["suspend"] != true => &["template"],
+        Kind::PersistentVolumeClaim => &["accessModes", "storageClassName", "volumeName"],
+        _ => &[],
+    };
+    let changed = |field: &&&str| !old[**field].is_null() && old[**field] != new[**field];
+    immutable.iter().find(changed).map(|field| (*field).to_owned())
+}
+
+fn claim_names(spec: &Value) -> Vec<&Value> {
+    items(&spec["volumeClaimTemplates"]).iter().map(|claim| &claim["metadata"]["name"]).collect()
+}
+
+/// Follows `ValidatePodUpdate`.
+fn changed_pod_field(old: &Value, new: &Value) -> Option<String> {
+    let fields = [old, new].into_iter().filter_map(Value::as_object).flat_map(|spec| spec.keys());
+    let mut changed = fields.filter(|field| old[field] != new[field]);
+    let gated = !items(&old["schedulingGates"]).is_empty();
+    let forbidden = changed.find(|field| {
+        let (old, new) = (items(&old[field]), items(&new[field]));
+        match field.as_str() {
+            "activeDeadlineSeconds" => false,
+            "nodeSelector" | "affinity" => !gated,
+            "containers" | "initContainers" => without(old, "image") != without(new, "image"),
+            "schedulingGates" => new.iter().any(|gate| !old.contains(gate)),
+            "tolerations" => {
+                let new = without(new, "tolerationSeconds");
+                without(old, "tolerationSeconds").iter().any(|it| !new.contains(it))
+            }
+            _ => true,
+        }
+    });
+    forbidden.cloned()
+}
+
+fn without(list: &[Value], field: &str) -> Vec<Value> {
+    let mut list = list.to_vec();
+    for item in list.iter_mut().filter_map(Value::as_object_mut) {
+        item.remove(field);
+    }
+    list
+}
+
+/// Returns a spec without default values and with canonical quantities, so that two specs are equal
+/// if the API server would store the same.
+pub(super) fn comparable(value: &Value) -> Value {
+    match value {
+        Value::Array(list) => list.iter().map(comparable).collect(),
+        Value::Object(fields) => {
+            let set = fields.iter().filter(|(field, value)| !is_default(field, value));
+            let canonical = set.map(|(field, value)| match (field.as_str(), value.as_object()) {
+                ("requests" | "limits", Some(amounts)) => {
+                    let amounts =
+                        amounts.iter().map(|(name, it)| (name, format!("{:?}", quantity(it))));
+                    (field, amounts.collect())
+                }
+                _ => (field, comparable(value)),
+            });
+            canonical.collect()
+        }
+        scalar => scalar.clone(),
+    }
+}
+
+fn is_default(field: &str, value: &Value) -> bool {
+    match field {
+        "protocol" => value == "TCP",
+        "restartPolicy" => value == "Always",
+        "schedulerName" => value == "default-scheduler",
+        "terminationGracePeriodSeconds" => value == 30,
+        "podManagementPolicy" => value == "OrderedReady",
+        _ => false,
+    }
+}
+
+fn quantity(value: &Value) -> Option<Quantity> {
+    Quantity::try_from(&from_json::<QuantityText>(value).ok()?).ok()
+}
+
+fn problems(kind: Kind, object: &Value) -> Vec<String> {
+    let mut problems = Problems::default();
+    let spec = &object["spec"];
+    problems.labels(&object["metadata"]["labels"]);
+    match kind {
+        Kind::Node => problems.taints(items(&spec["taints"])),
+        Kind::Pod => problems.pod_spec(spec),
+        Kind::PodDisruptionBudget => problems.budget(spec),
+        Kind::HorizontalPodAutoscaler => {
+            let min = spec["minReplicas"].as_i64().unwrap_or(1);
+            let max = spec["maxReplicas"].as_i64().unwrap_or(0);
+            problems.require(min >= 1, "minReplicas must be at least 1");
+            problems.require(max >= min, "maxReplicas must be at least minReplicas");
+        }
+        Kind::Deployment
+        | Kind::StatefulSet
+        | Kind::DaemonSet
+        | Kind::ReplicaSet
+        | Kind::ReplicationController
+        | Kind::Job => problems.workload(kind, spec),
+        _ => return problems.0,
+    }
+    let name = text(&object["metadata"]["name"]);
+    // PDBs accept any name that fits in a URL path.
+    problems.require(
+        kind == Kind::PodDisruptionBudget || is_subdomain(name),
+        "its name must be a lowercase RFC 1123 subdomain",
+    );
+    problems.0
+}
+
+/// The validation errors of one object.
+#[derive(Default)]
+struct Problems(Vec<String>);
+
+impl Problems {
+    fn require(&mut self, holds: bool, message: impl ToString) {
+        if !holds {
+            self.0.push(message.to_string());
+        }
+    }
+
+    fn one_of(&mut self, object: &Value, field: &str, allowed: &[&str]) {
+        let value = text(&object[field]);
+        self.require(
+            allowed.contains(&value),
+            format_args!(
+                "{field} \"{value}\" is not one of {}",
+                allowed.join(", ").trim_end_matches(", ")
+            ),
+        );
+    }
+
+    fn labels(&mut self, labels: &Value) {
+        for (key, value) in labels.as_object().into_iter().flatten() {
+            self.require(
+                is_qualified_name(key),
+                format_args!("\"{key}\" is not a valid label key"),
+            );
+            self.require(
+                is_label_value(text(value)),
+                format_args!("{value} is not a valid label value"),
+            );
+        }
+    }
+
+    fn selector(&mut self, selector: &Value) {
+        self.labels(&selector["matchLabels"]);
+        for requirement in items(&selector["matchExpressions"]) {
+            self.one_of(requirement, "operator", &["In", "NotIn", "Exists", "DoesNotExist"]);
+            let operator = text(&requirement["operator"]);
+            self.require(
+                operator.ends_with("In") != items(&requirement["values"]).is_empty(),
+                "a selector needs values with In and NotIn, and takes none with other operators",
+            );
+        }
+    }
+
+    /// Checks a non-negative number or a percentage up to `max_percent`.
+    fn count_or_percent(&mut self, object: &Value, field: &str, max_percent: u32) {
+        match &object[field] {
+            Value::String(value) => match value.strip_suffix('%').map(str::parse::<u32>) {
+                Some(Ok(percent)) => self.require(
+                    percent <= max_percent,
+                    format_args!("{field} must not be greater than {max_percent}%"),
+                ),
+                _ => self.0.push(format!("`{value}` is neither a number nor a percentage")),
+            },
+            _ => self.non_negative(object, field),
+        }
+    }
+
+    fn non_negative(&mut self, object: &Value, field: &str) {
+        let number = object[field].as_i64().unwrap_or(0);
+        self.require(number >= 0, format_args!("{field} must not be negative"));
+        self.require(number <= i32::MAX.into(), format_args!("{field} does not fit in 32 bits"));
+    }
+
+    fn budget(&mut self, spec: &Value) {
+        self.require(
+            spec["minAvailable"].is_null() || spec["maxUnavailable"].is_null(),
+            "minAvailable and maxUnavailable cannot be both set",
+        );
+        self.count_or_percent(spec, "minAvailable", 100);
+        self.count_or_percent(spec, "maxUnavailable", 100);
+        self.one_of(spec, "unhealthyPodEvictionPolicy", &["IfHealthyBudget", "AlwaysAllow", ""]);
+        self.selector(&spec["selector"]);
+    }
+
+    fn taints(&mut self, taints: &[Value]) {
+        let mut seen = BTreeSet::new();
+        for taint in taints {
+            let (key, value) = (text(&taint["key"]), text(&taint["value"]));
+            self.require(
+                is_qualified_name(key),
+                format_args!("\"{key}\" is not a valid taint key"),
+            );
+            self.require(
+                is_label_value(value),
+                format_args!("\"{value}\" is not a valid taint value"),
+            );
+            self.one_of(taint, "effect", &TAINT_EFFECTS);
+            self.require(
+                seen.insert((key, text(&taint["effect"]))),
+                "taints must be unique by key and effect",
+            );
+        }
+    }
+
+    fn workload(&mut self, kind: Kind, spec: &Value) {
+        let (template, selector) = (&spec["template"], &spec["selector"]);
+        self.non_negative(spec, "replicas");
+        self.non_negative(spec, "parallelism");
+        self.labels(&template["metadata"]["labels"]);
+        self.pod_spec(&template["spec"]);
+        let policies: &[&str] =
+            if kind == Kind::Job { &["OnFailure", "Never"] } else { &["Always", ""] };
+        self.one_of(&template["spec"], "restartPolicy", policies);
+        if matches!(kind, Kind::Job | Kind::ReplicationController) {
+            return;
+        }
+        self.require(!selector.is_null(), "it needs a selector");
+        self.selector(selector);
+        let labels = from_json::<StringMap>(&template["metadata"]["labels"]).unwrap_or_default();
+        self.require(
+            from_json::<LabelSelector>(selector)
+                .ok()
+                .is_none_or(|it| selectors::matches(&it, &labels)),
+            "its selector does not match the labels of its template",
+        );
+        match kind {
+            Kind::Deployment => self.strategy(&spec["strategy"], "Recreate", true),
+            _ => self.strategy(&spec["updateStrategy"], "OnDelete", kind == Kind::StatefulSet),
+        }
+    }
+
+    /// Checks an update strategy whose type is `RollingUpdate` or `other`. With `exclusive`, only
+    /// the former may have a `rollingUpdate` block.
+    fn strategy(&mut self, strategy: &Value, other: &str, exclusive: bool) {
+        let rolling = &strategy["rollingUpdate"];
+        // Newer servers have `Recreate` for StatefulSets, too.
+        if strategy["type"] != "Recreate" {
+            self.one_of(strategy, "type", &["RollingUpdate", other, ""]);
+        }
+        self.require(
+            !exclusive || strategy["type"] != other || rolling.is_null(),
+            format_args!("rollingUpdate must be null when the strategy is {other}"),
+        );
+        self.count_or_percent(rolling, "maxSurge", u32::MAX);
+        self.count_or_percent(rolling, "maxUnavailable", 100);
+        self.non_negative(rolling, "partition");
+        let is_zero = |field: &str| rolling[field] == 0 || rolling[field] == "0%";
+        self.require(
+            !(is_zero("maxSurge") && is_zero("maxUnavailable")),
+            "maxSurge and maxUnavailable cannot both be 0",
+        );
+    }
+
+    fn pod_spec(&mut self, spec: &Value) {
+        self.require(!items(&spec["containers"]).is_empty(), "a pod needs a container");
+        for container in items(&spec["containers"]).iter().chain(items(&spec["initContainers"])) {
+            self.container(container);
+        }
+        self.labels(&spec["nodeSelector"]);
+        for toleration in items(&spec["tolerations"]) {
+            self.toleration(toleration);
+        }
+        self.spread_constraints(items(&spec["topologySpreadConstraints"]));
+        for group in ["podAffinity", "podAntiAffinity"] {
+            let required =
+                &spec["affinity"][group]["requiredDuringSchedulingIgnoredDuringExecution"];
+            for term in items(required) {
+                self.require(
+                    !text(&term["topologyKey"]).is_empty(),
+                    "an affinity term needs a topologyKey",
+                );
+                self.selector(&term["labelSelector"]);
+            }
+        }
+    }
+
+    fn container(&mut self, container: &Value) {
+        let (name, resources) = (text(&container["name"]), &container["resources"]);
+        self.require(!name.is_empty(), "a container needs a name");
+        self.require(
+            !text(&container["image"]).is_empty(),
+            format_args!("container {name} needs an image"),
+        );
+        for list in ["requests", "limits"] {
+            for (resource, amount) in resources[list].as_object().into_iter().flatten() {
+                let amount = quantity(amount);
+                self.require(
+                    amount.is_some_and(|amount| amount.milli() >= 0),
+                    format_args!(
+                        "the {list} of container {name} have an invalid amount of {resource}"
+                    ),
+                );
+                self.require(
+                    quantity(&resources["limits"][resource])
+                        .is_none_or(|limit| amount <= Some(limit)),
+                    format_args!("container {name} requests more {resource} than its limit"),
+                );
+            }
+        }
+    }
+
+    fn toleration(&mut self, toleration: &Value) {
+        self.one_of(toleration, "operator", &["Equal", "Exists", "Lt", "Gt", ""]);
+        if !text(&toleration["effect"]).is_empty() {
+            self.one_of(toleration, "effect", &TAINT_EFFECTS);
+        }
+        match toleration["operator"] == "Exists" {
+            true => self.require(
+                text(&toleration["value"]).is_empty(),
+                "a toleration with Exists takes no value",
+            ),
+            false => self.require(
+                !text(&toleration["key"]).is_empty(),
+                "a toleration without a key needs Exists",
+            ),
+        }
+        self.require(
+            toleration["tolerationSeconds"].is_null() || toleration["effect"] == "NoExecute",
+            "tolerationSeconds needs the effect NoExecute",
+        );
+    }
+
+    fn spread_constraints(&mut self, constraints: &[Value]) {
+        let mut seen = BTreeSet::new();
+        for constraint in constraints {
+            let (key, action) =
+                (text(&constraint["topologyKey"]), text(&constraint["whenUnsatisfiable"]));
+            self.require(!key.is_empty(), "a spread constraint needs a topologyKey");
+            self.require(
+                constraint["maxSkew"].as_i64() > Some(0),
+                "maxSkew must be greater than 0",
+            );
+            self.one_of(constraint, "whenUnsatisfiable", &["DoNotSchedule", "ScheduleAnyway"]);
+            self.require(
+                constraint["minDomains"].is_null() || action == "DoNotSchedule",
+                "minDomains needs DoNotSchedule",
+            );
+            self.require(
+                seen.insert((key, action)),
+                "spread constraints must be unique by topologyKey and whenUnsatisfiable",
+            );
+            self.selector(&constraint["labelSelector"]);
+        }
+    }
+}
+
+/// Returns whether a text is a valid key of a label, an annotation or a taint.
+pub(super) fn is_qualified_name(key: &str) -> bool {
+    let (prefix, name) =
+        key.split_once('/').map_or((None, key), |(prefix, name)| (Some(prefix), name));
+    prefix.is_none_or(is_subdomain) && !name.is_empty() && is_label_value(name)
+}
+
+fn is_label_value(value: &str) -> bool {
+    const PUNCTUATION: [char; 3] = ['-', '_', '.'];
+    value.len() <= 63
+        && value.trim_matches(PUNCTUATION) == value
+        && value.chars().all(|it| it.is_ascii_alphanumeric() || PUNCTUATION.contains(&it))
+}
+
+fn is_subdomain(name: &str) -> bool {
+    name.len() <= 253
+        && name.split('.').all(|label| {
+            !label.is_empty()
+                && label.trim_matches('-') == label
+                && label
+                    .chars()
+                    .all(|it| it.is_ascii_lowercase() || it.is_ascii_digit() || it == '-')
+        })
+}
