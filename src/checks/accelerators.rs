@@ -396,12 +396,26 @@ fn autoscaler(
         );
     }
     if !corrections.replicas.is_empty() {
+        // The owner of an autoscaler, such as an InferenceService, would revert a patch.
+        let (text, command) = match meta.controller() {
+            Some(owner) => (
+                format!(
+                    "let {} {} run two, if there are accelerators for them",
+                    owner.kind, owner.name
+                ),
+                None,
+            ),
+            None => (
+                "let it run two, if there are accelerators for them:".to_owned(),
+                patch(&corrections.replicas, &[]),
+            ),
+        };
         add(
             Code::HpaMinOne,
             format!("HPA {name} can scale down to one replica"),
             "in quiet hours the loss of one node leaves none, until another has loaded its model",
-            "let it run two, if there are accelerators for them:",
-            patch(&corrections.replicas, &[]),
+            &text,
+            command,
         );
     }
     found

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{Assumed, NotRead, Reason, Scope, Snapshot, Source};
 use crate::document::accepted::Accepted;
 use crate::document::codes::Code;
@@ -254,27 +253,17 @@ pub fn unknowns(told: &[Told], about: &ObjectRef, kubectl: &Kubectl) -> Vec<Find
     };
     let matters = told.iter().filter(|told| told.entry.affects_verdict);
     let (absent, others): (Vec<&Told>, Vec<&Told>) = matters.partition(not_captured);
-    let named = |kind: Kind| {
-        told.iter()
-            .any(|told| told.gap.missing.as_ref().is_some_and(|missing| missing.kind == kind))
-    };
-    let kinds =
-        Kind::ALL.iter().filter(|kind| !kind.optional() || (kind.shows_itself() && named(**kind)));
+
     let captured = (!absent.is_empty()).then(|| {
         let absent: Vec<&NotAssessed> = absent.iter().map(|told| &told.entry).collect();
-        to_capture(&absent, kinds, about, kubectl)
+        to_capture(&absent, about, kubectl)
     });
     let others = others.into_iter().map(|told| unknown(told, about, kubectl));
     captured.into_iter().chain(others).collect()
 }
 
 /// What files do not hold: one capture has all of it.
-fn to_capture<'a>(
-    absent: &[&NotAssessed],
-    kinds: impl Iterator<Item = &'a Kind>,
-    about: &ObjectRef,
-    kubectl: &Kubectl,
-) -> Finding {
+fn to_capture(absent: &[&NotAssessed], about: &ObjectRef, kubectl: &Kubectl) -> Finding {
     // One part may lack several things.
     let mut seen = BTreeSet::new();
     let what =
@@ -288,9 +277,9 @@ fn to_capture<'a>(
     )
     .shown_by(absent.iter().map(|entry| format!("{}: {}", entry.what, entry.why)).collect())
     .so("what is missing could change the verdict");
-    let resources: Vec<String> = kinds.map(|kind| kind.resource()).collect();
+
     item.remedy.text = "capture the missing objects, then check again:".to_owned();
-    item.remedy.command = Some(kubectl.captured(&resources.join(",")));
+    item.remedy.command = Some(kubectl.repeat_on_snapshot());
     item
 }
 
@@ -350,23 +339,19 @@ fn unknown(told: &Told, about: &ObjectRef, kubectl: &Kubectl) -> Finding {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::cluster::kinds::Kind;
 
     #[test]
-    fn the_capture_has_the_kinds_that_every_server_has_and_those_that_are_in_use() {
-        let captured = |kind| {
-            let missing = NotRead { kind, scope: Scope::Cluster, reason: Reason::NotInFiles };
-            let gap = Gap::unread("something", &missing).decisive();
-            let about = object("Namespace", "", "default");
-            let told = Told::of(&BTreeSet::from([gap]), false);
-            let found = unknowns(&told, &about, &Kubectl::default());
-            found[0].remedy.command.clone().unwrap()
-        };
-        assert!(captured(Kind::EtcdMember).contains(",etcdmembers.etcd.k0sproject.io -A"));
-        for common in [Kind::Pod, Kind::MutatingAdmissionPolicy] {
-            assert!(
-                captured(common)
-                    .contains(",validatingadmissionpolicybindings.admissionregistration.k8s.io -A")
-            );
-        }
+    fn missing_objects_are_captured_with_a_snapshot_that_overwrites_no_file() {
+        let missing =
+            NotRead { kind: Kind::Pod, scope: Scope::Cluster, reason: Reason::NotInFiles };
+        let told =
+            Told::of(&BTreeSet::from([Gap::unread("something", &missing).decisive()]), false);
+        let kubectl = Kubectl::new(vec!["--context=prod".to_owned()]).asking(["pdb".to_owned()]);
+        let found = unknowns(&told, &object("Namespace", "", "default"), &kubectl);
+        assert_eq!(
+            found[0].remedy.command.as_deref(),
+            Some("kubectl gpustack-ha snapshot --context=prod | kubectl gpustack-ha pdb -f -")
+        );
     }
 }

@@ -127,12 +127,6 @@ impl Kind {
             )
     }
 
-    /// Returns whether other objects reveal that the server has this optional kind: pods that
-    /// reference resource claims, or nodes run by k0s.
-    pub fn shows_itself(self) -> bool {
-        matches!(self, Self::ResourceClaim | Self::EtcdMember)
-    }
-
     /// Returns the resource name for kubectl, qualified with its group where the plural alone could
     /// be ambiguous.
     pub fn resource(self) -> String {

@@ -74,7 +74,7 @@ pub struct Snapshot {
     pub objects: Listings,
     /// Assumptions made in place of data that was not read.
     pub assumed: Vec<Assumed>,
-    /// Kind, namespace and name of each Job and StatefulSet that was inferred from its pods.
+    /// Kind, namespace and name of each Deployment, Job and StatefulSet that was inferred.
     pub inferred: BTreeSet<(Kind, String, String)>,
     /// Whether some objects that affect pod admission, such as quotas, were not read.
     pub admission_assumed: bool,

@@ -146,6 +146,14 @@ impl Downtime {
         let (length, until) = (Length::UntilReplaced, String::new());
         Self { length, what: name.clone(), name, fate: Fate::Interrupted, until }
     }
+
+    /// Builds the downtime of a Job that a plan suspends, which deletes its pods.
+    pub fn suspended_job((namespace, name): &(String, String)) -> Self {
+        Self {
+            what: format!("job {name} ({namespace})"),
+            ..Self::interrupted(format!("Job {name}"))
+        }
+    }
 }
 
 impl std::fmt::Display for Downtime {

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::document::codes::Code;
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::text::arguments;
 use crate::text::excerpt::Excerpt;
 
@@ -136,6 +137,17 @@ pub struct Remedy {
     /// What avoids it altogether, though no command does that: such as another node.
     #[serde(skip)]
     pub instead: Option<String>,
+    /// The pod that `command` adds, so that the advice can be withdrawn if a simulation refutes it.
+    #[serde(skip)]
+    pub extra_pod: Option<ExtraPod>,
+}
+
+/// The way in which a remedy gives a workload another pod.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ExtraPod {
+    Restart(WorkloadKey),
+    /// A scale-up to this number of replicas.
+    Scale(WorkloadKey, i64),
 }
 
 impl Remedy {

@@ -22,15 +22,17 @@ impl Kubectl {
         Self { question: question.into_iter().collect(), ..self }
     }
 
-    /// A command line that captures all of these resources and asks the same again about what was
-    /// captured.
-    pub fn captured(&self, resources: &str) -> String {
-        let capture = self.line(["get", resources, "-A", "-o", "yaml"]);
-        let words: Vec<_> = self.question.iter().map(|word| shell_quote(word)).collect();
-        format!(
-            "{capture} > cluster.yaml; kubectl gpustack-ha {} -f cluster.yaml --complete",
-            words.join(" ")
-        )
+    /// Returns a command line that takes a snapshot and repeats the current command on it.
+    ///
+    /// Unlike `kubectl get`, `snapshot` records what it could not read, so a `Forbidden` error
+    /// cannot turn into `safe`. The pipe overwrites no file.
+    pub fn repeat_on_snapshot(&self) -> String {
+        let snapshot =
+            ["kubectl gpustack-ha snapshot".to_owned()].into_iter().chain(self.flags.clone());
+        let question = self.question.iter().map(|word| shell_quote(word));
+        let [snapshot, question] =
+            [Vec::from_iter(snapshot), Vec::from_iter(question)].map(|words| words.join(" "));
+        format!("{snapshot} | kubectl gpustack-ha {question} -f -")
     }
 
     /// A command line that has the API server try the preflight that was asked, or else that of a node.

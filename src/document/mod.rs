@@ -2,6 +2,7 @@
 
 pub mod accelerators;
 pub mod accepted;
+pub mod action;
 pub mod budgets;
 pub mod changes;
 pub mod codes;

@@ -3,12 +3,18 @@
 
 use serde::{Serialize, Serializer};
 
+use crate::document::action::{Action, Command};
 use crate::document::codes::Code;
 use crate::document::downtime::Downtime;
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
+use crate::document::kubectl::Kubectl;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::DrainPreflight;
 use crate::document::words;
+
+/// Longest plan whose commands are listed by default. Longer ones would push the findings off the
+/// screen.
+pub const MAX_LISTED_COMMANDS: usize = 8;
 
 /// What a drain costs apart from downtime: lost work and data, and pods that need help.
 pub fn remarks(doc: &DrainPreflight) -> Vec<String> {
@@ -35,9 +41,10 @@ pub fn remarks(doc: &DrainPreflight) -> Vec<String> {
 
 /// What the commands do.
 pub fn what_to_do(way: &Way) -> String {
-    let commands = match way.before.iter().filter(|line| !line.starts_with('#')).count() {
-        0 => "command below".to_owned(),
-        more => format!("{} commands below", more + 1),
+    let commands = match way.command_count() {
+        1 => "command below".to_owned(),
+        count if count > MAX_LISTED_COMMANDS => format!("{count} commands"),
+        count => format!("{count} commands below"),
     };
     match way.steps.as_slice() {
         [] => format!("run the {commands}"),
@@ -53,7 +60,7 @@ pub fn what_to_do(way: &Way) -> String {
 pub fn plain(doc: &DrainPreflight) -> Way {
     Way {
         in_turn: doc.uncordon.is_none(),
-        after: Vec::from_iter(doc.uncordon.clone()),
+        after: Command::all(&Kubectl::default(), doc.uncordon.clone().map(Action::Shell)),
         ..Way::of(doc.drain_command.clone(), doc.drain.outcome, doc.drain.certainty, doc.verdict)
     }
 }
@@ -74,6 +81,11 @@ impl Serialize for FewerReplicas {
 }
 
 impl Way {
+    /// Returns the number of commands up to and including the drain.
+    pub fn command_count(&self) -> usize {
+        self.before.iter().filter(|command| !command.is_manual()).count() + 1
+    }
+
     /// A drain without any change.
     pub fn of(
         drain_command: String,
@@ -87,7 +99,7 @@ impl Way {
             steps: Vec::new(),
             remarks: Vec::new(),
             as_it_is: false,
-            needs_nodes: false,
+            restarted: Vec::new(),
             in_two_parts: false,
             in_turn: false,
             dry_run: false,
@@ -122,9 +134,9 @@ pub struct Way {
     /// Whether it is the drain that was asked about, as no change helps.
     #[serde(skip)]
     pub as_it_is: bool,
-    /// Whether what was changed can be put back only once the nodes are uncordoned.
+    /// Names of the Deployments that it restarts.
     #[serde(skip)]
-    pub needs_nodes: bool,
+    pub restarted: Vec<String>,
     /// Whether a drain of other pods comes before it.
     #[serde(skip)]
     pub in_two_parts: bool,
@@ -138,15 +150,19 @@ pub struct Way {
     #[serde(skip)]
     pub delete_node: Option<String>,
     /// Commands before the drain, in their order.
-    pub before: Vec<String>,
+    #[cfg_attr(test, schemars(with = "Vec<String>"))]
+    pub before: Vec<Command>,
+    /// The drain command.
     pub drain_command: String,
     /// Commands after the work on the nodes, which put everything back.
-    pub after: Vec<String>,
+    #[cfg_attr(test, schemars(with = "Vec<String>"))]
+    pub after: Vec<Command>,
     /// What to set where the changes would last, so that no drain needs them again.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub lasting: Vec<String>,
     /// How the drain then ends.
     pub outcome: DrainOutcome,
+    /// Verdict for the drain with this plan.
     pub verdict: Verdict,
     /// Whether it ends so wherever the scheduler puts new pods.
     pub certainty: Certainty,

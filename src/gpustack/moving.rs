@@ -8,13 +8,18 @@ use crate::text::shell::shell_quote;
 /// What a step does, and its command lines, one after the other.
 pub type Step = (&'static str, Vec<String>);
 
-/// Writes back a changed number of replicas of each model.
-fn replicas(change: &str) -> String {
-    format!(
-        "for m in $models; do api \"$S/v2/models/$m\" | jq '.replicas{change}' | api -o /dev/null \
-            -X PUT \"$S/v2/models/$m\" -d @-; done"
-    )
-}
+/// Adds a replica to each model, and saves the old number of those where that succeeded.
+///
+/// Models with roles are skipped. Their `replicas` is an on/off switch: the server rejects 2, and 0
+/// deletes the whole group (`gpustack/validation/pd/roles.py` in GPUStack 2.3).
+const SCALE_UP: &str = "saved=; for m in $models; do n=$(api \"$S/v2/models/$m\" | jq -e \
+    'select(.roles|length==0).replicas') && api \"$S/v2/models/$m\" | jq \".replicas=$n+1\" | api \
+    -o /dev/null -X PUT \"$S/v2/models/$m\" -d @- && saved=\"$saved $m:$n\" || echo \"model $m got \
+    no extra replica, and will be interrupted\"; done";
+
+/// Restores the saved numbers. Subtracting one would switch off a model whose scale-up had failed.
+const RESTORE: &str = "for s in $saved; do api \"$S/v2/models/${s%:*}\" | jq \
+    \".replicas=${s#*:}\" | api -o /dev/null -X PUT \"$S/v2/models/${s%:*}\" -d @-; done";
 
 /// Switches maintenance mode. What is not sent again is lost, such as the labels. Without an id a
 /// shell stops, where the API would answer about all workers.
@@ -45,9 +50,9 @@ pub fn steps(node: &str, drain: String, uncordon: String) -> Vec<Step> {
         (
             "Run one replica more of each model there",
             vec![
-                "models=$(api \"$S/v2/model-instances?worker_id=${id:?}\" | jq '.items[].model_id')"
+                "models=$(api \"$S/v2/model-instances?worker_id=${id:?}\" | jq '[.items[].model_id]|unique[]')"
                     .to_owned(),
-                replicas("+=1"),
+                SCALE_UP.to_owned(),
             ],
         ),
         (
@@ -58,7 +63,7 @@ pub fn steps(node: &str, drain: String, uncordon: String) -> Vec<Step> {
                     .to_owned(),
             ],
         ),
-        ("Go back to the old number: those in maintenance end first", vec![replicas("-=1")]),
+        ("Go back to the old number: those in maintenance end first", vec![RESTORE.to_owned()]),
         ("Drain", vec![drain]),
         ("After the work, uncordon", vec![uncordon]),
         ("Leave maintenance mode", vec![maintenance(false)]),

@@ -61,6 +61,9 @@ pub(super) fn from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
         .filter(|deployment| !known(&deployment.metadata.namespace))
         .collect();
     snapshot.inferred.extend(inferred);
+    snapshot.inferred.extend(deployments.iter().map(|Deployment { metadata, .. }| {
+        (Kind::Deployment, metadata.namespace.to_string(), metadata.name.clone())
+    }));
     made.replica_sets.into_iter().for_each(|set| snapshot.objects.replica_sets.insert(set));
     made.controllers
         .into_iter()

@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use crate::cluster::objects::Pod;
+use crate::cluster::objects::PodSpec;
 
 /// System directories that pods mount to inspect the node rather than to store data.
 const SYSTEM_DIRECTORIES: [&str; 17] = [
@@ -27,8 +27,8 @@ const SYSTEM_DIRECTORIES: [&str; 17] = [
 ];
 
 /// Returns the host directory in which a pod without PVCs appears to store its data.
-pub fn data_directory(pod: &Pod) -> Option<&str> {
-    let volumes = &pod.spec.volumes;
+pub fn data_directory(spec: &PodSpec) -> Option<&str> {
+    let volumes = &spec.volumes;
     if volumes.iter().any(|volume| volume.persistent_volume_claim.is_some()) {
         return None;
     }

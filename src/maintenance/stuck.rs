@@ -9,6 +9,7 @@ use crate::checks::assessed::{Request as Asked, header, sort};
 use crate::checks::{finding, object};
 use crate::cluster::objects::{Node, Pod};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::action::{self, Command};
 use crate::document::codes::Code;
 use crate::document::downtime::Downtime;
 use crate::document::drained_by::DrainedBy;
@@ -132,11 +133,15 @@ pub fn without_awaited(
             .chain(down.map(|loss| Downtime::by(request.by, loss)))
             .collect(),
         // Once it is deleted, the next one may be scheduled there again.
-        before: (request.flags.unlike_kubectl != Some(Exception::Movable))
-            .then(|| request.kubectl.line(["cordon", &drain.nodes[0]]))
-            .into_iter()
-            .chain(awaited().filter_map(|finding| finding.remedy.command.clone()))
-            .collect(),
+        before: Command::all(
+            &request.kubectl,
+            (request.flags.unlike_kubectl != Some(Exception::Movable))
+                .then(|| action::Action::Cordon(drain.nodes.clone()))
+                .into_iter()
+                .chain(
+                    awaited().filter_map(|it| it.remedy.command.clone()).map(action::Action::Shell),
+                ),
+        ),
         ..Way::of(drain.drain_command.clone(), outcome, certainty, evicted.verdict)
     })
 }
@@ -149,12 +154,13 @@ fn of_workload(snapshot: &Snapshot, pod: &ObjectRef, loss: &WorkloadLoss) -> boo
 
 /// Takes out of the ways what holds already, and what is for the other drainer to do.
 fn done_already(drain: &mut DrainPreflight, hold: &Hold, asked: &Asked) {
-    let line = |verb: &str| asked.kubectl.line([verb, &drain.nodes[0]]);
-    let (cordon, uncordon) = (line("cordon"), line("uncordon"));
+    let cordon = action::Action::Cordon(drain.nodes.clone());
+    let uncordon =
+        Command::new(&asked.kubectl, action::Action::Uncordon(drain.nodes.clone())).to_string();
     let by_hand = hold.by.is_none_or(|name| name == "kubectl");
     for way in &mut drain.ways {
-        way.before.retain(|line| *line != cordon);
-        way.after.retain(|line| by_hand || *line != uncordon);
+        way.before.retain(|command| command.action != cordon);
+        way.after.retain(|command| by_hand || command.to_string() != uncordon);
     }
 }
 

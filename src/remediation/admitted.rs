@@ -1,6 +1,6 @@
 //! Whether the API server admits a change: a webhook that is away and fails closed rejects it.
 
-use crate::cluster::objects::{Job, Pod};
+use crate::cluster::objects::{Meta, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::admission::{self, Operation, Request};
 use crate::kubernetes::called::{self, Answering, Called, CalledKind};
@@ -8,21 +8,25 @@ use crate::kubernetes::creation::{self, Obstacle};
 use crate::kubernetes::endpoints::{self, Route};
 use crate::kubernetes::workloads::job::TRACKING_FINALIZER;
 
-/// A change of a Job.
+/// Simulates an update of a `v1` object, given its API group and resource.
 ///
 /// # Errors
-/// Which webhook rejects it.
-pub fn job_update(snapshot: &Snapshot, job: &Job) -> Result<(), String> {
+/// Names the webhook that rejects it.
+pub fn update(
+    snapshot: &Snapshot,
+    (group, resource): (&str, &str),
+    meta: &Meta,
+) -> Result<(), String> {
     admitted(
         snapshot,
         &Request {
             operation: Operation::Update,
-            group: "batch",
+            group,
             version: "v1",
-            resource: "jobs",
+            resource,
             subresource: "",
-            namespace: Some(&job.metadata.namespace),
-            labels: &job.metadata.labels,
+            namespace: Some(&meta.namespace),
+            labels: &meta.labels,
         },
     )
 }
@@ -57,6 +61,16 @@ pub fn end(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
         return Err(format!("its pods may stay Terminating: they have the finalizer {other}"));
     }
     admitted(snapshot, &Request::pod(Operation::Update, "", &meta.namespace, &meta.labels))
+}
+
+/// Simulates the deletion of a pod by its controller.
+///
+/// # Errors
+/// Names the webhook that rejects it, or what keeps the pod Terminating.
+pub fn deletion(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
+    let meta = &pod.metadata;
+    admitted(snapshot, &Request::pod(Operation::Delete, "", &meta.namespace, &meta.labels))?;
+    end(snapshot, pod)
 }
 
 pub fn rejection(why: &str) -> String {

@@ -20,7 +20,7 @@ use crate::simulation::{successor, trace};
 
 use super::admitted;
 use super::change::{Change, Name};
-use super::{replicas, tolerations};
+use super::{replicas, restart, tolerations};
 
 /// At most so many pods that waited before take the room of an uncordoned node.
 const STRANGERS: usize = 20;
@@ -38,7 +38,7 @@ pub struct Clusters<'a> {
 /// Changes that are impossible, and why.
 pub type Refused = Vec<(Change, String)>;
 
-impl Clusters<'_> {
+impl<'base> Clusters<'base> {
     /// The cluster with these changes. Where new pods go is chosen anew for each `draw`.
     ///
     /// # Errors
@@ -73,7 +73,8 @@ impl Clusters<'_> {
                 snapshot = rolled.map_err(|why| vec![(change.clone(), why)])?;
             }
         }
-        let new = self.change_workloads(&mut snapshot, changes)?;
+        let mut replaced = Vec::new();
+        let new = self.change_workloads(&mut snapshot, changes, &mut replaced)?;
         let snapshot: &Snapshot = arena.alloc(snapshot);
         let (mut before, preempts) = match moves {
             true => settled(Before::new(snapshot), arena, draw),
@@ -90,6 +91,10 @@ impl Clusters<'_> {
         }
         if !refused.is_empty() {
             return Err(refused);
+        }
+        if !replaced.is_empty() {
+            before =
+                Before::new(arena.alloc(restart::without_old_pods(before.snapshot(), &replaced)));
         }
         if let Some(snapshot) = with_budgets(before.snapshot(), changes)? {
             before.follow(arena.alloc(snapshot), &BTreeSet::new());
@@ -108,11 +113,13 @@ impl Clusters<'_> {
         snapshot.objects.nodes.exchange(nodes);
     }
 
-    /// Scales workloads and suspends Jobs. Gives the new pods, each with its change.
+    /// Scales and restarts workloads, and suspends Jobs. Returns the new pods, each with its
+    /// change. `replaced` receives the pods that a restart deletes once their successors are Ready.
     fn change_workloads(
         &self,
         snapshot: &mut Snapshot,
         changes: &[Change],
+        replaced: &mut Vec<&'base Pod>,
     ) -> Result<Vec<(Change, Name)>, Refused> {
         let mut new = Vec::new();
         let mut refused = Refused::new();
@@ -135,11 +142,23 @@ impl Clusters<'_> {
                     }));
                     pods.extend(made.into_iter().map(|pod| (PodId::default(), pod)));
                 }
+                Change::Restart(workload) => {
+                    let cordoned = cordoned_together(self.request, changes);
+                    match restart::surge_pod(snapshot, &self.before, workload, cordoned) {
+                        Ok((old, pod)) => {
+                            replaced.push(old);
+                            let name = (workload.namespace.clone(), pod.metadata.name.clone());
+                            new.push((change.clone(), name));
+                            pods.push((PodId::default(), pod));
+                        }
+                        Err(why) => refused.push((change.clone(), why)),
+                    }
+                }
                 Change::Suspend((namespace, name)) => {
                     let Some(mut job) = snapshot.jobs.find(namespace, name).cloned() else {
                         continue;
                     };
-                    admitted::job_update(self.base, &job)
+                    admitted::update(self.base, ("batch", "jobs"), &job.metadata)
                         .map_err(|why| vec![(change.clone(), why)])?;
                     job.spec.suspend = true;
                     snapshot.objects.jobs.exchange(vec![job]);
@@ -335,7 +354,9 @@ fn with_budgets(snapshot: &Snapshot, changes: &[Change]) -> Result<Option<Snapsh
     let namespaces: BTreeSet<&str> = changes
         .iter()
         .filter_map(|change| match change {
-            Change::Scale(workload, _) => Some(workload.namespace.as_str()),
+            Change::Scale(workload, _) | Change::Restart(workload) => {
+                Some(workload.namespace.as_str())
+            }
             _ => change.budget().map(|(namespace, _)| namespace.as_str()),
         })
         .collect();

@@ -24,6 +24,8 @@ pub enum Change {
     Uncordon(String),
     /// A rollout takes the toleration of a cordon from the pods of a Deployment.
     KeepOff(WorkloadKey),
+    /// `kubectl rollout restart` moves the only pod of a Deployment before the drain.
+    Restart(WorkloadKey),
     /// A workload runs so many replicas more.
     Scale(WorkloadKey, i64),
     /// A budget lets pods be evicted that are not Ready.
@@ -37,10 +39,18 @@ pub enum Change {
 }
 
 impl Change {
-    /// The StatefulSet that it scales up, and by how many.
-    pub fn scaled_set(&self) -> Option<(&WorkloadKey, i64)> {
+    /// Returns the workload that gets an extra pod, for the drain or for a moment.
+    pub fn adds_pod_to(&self) -> Option<&WorkloadKey> {
         match self {
-            Self::Scale(set, more) if set.kind == "StatefulSet" => Some((set, *more)),
+            Self::Scale(workload, _) | Self::Restart(workload) => Some(workload),
+            _ => None,
+        }
+    }
+
+    /// Returns the Deployment that this change restarts.
+    pub fn restarted(&self) -> Option<&WorkloadKey> {
+        match self {
+            Self::Restart(workload) => Some(workload),
             _ => None,
         }
     }
@@ -50,19 +60,20 @@ impl Change {
         let many = |count: &i64| usize::try_from(*count).unwrap_or(0);
         match self {
             Self::Flag(_) | Self::LeaveModels | Self::NoTimeout => 1,
-            Self::Last(_) => 5,
+            Self::Restart(_) => 2,
             Self::EvictUnready(_) => 3,
             Self::Scale(_, more) => 4 + many(more),
-            Self::Allow(_, pods) => 6 + many(pods),
-            Self::OneByOne => 8,
-            // All of its pods are replaced.
-            Self::KeepOff(_) => 9,
-            // What is left has to end later.
+            Self::Last(_) => 5,
+            Self::OneByOne => 7,
+            Self::Allow(_, pods) => 7 + many(pods),
+            // Someone has to clean up the remaining pods later.
             Self::LeaveTerminating => 10,
-            // Somebody had a reason for the cordon.
+            // Someone may be repairing the cordoned node.
             Self::Uncordon(_) => 20,
-            Self::Deselect(_) => 11,
-            Self::Suspend(_) => 12,
+            Self::Deselect(_) => 21,
+            // It replaces all pods of the workload, twice.
+            Self::KeepOff(_) => 22,
+            Self::Suspend(_) => 23,
         }
     }
 
@@ -78,7 +89,7 @@ impl Change {
 
     /// Whether pods look for nodes anew because of it.
     pub fn moves_pods(&self) -> bool {
-        matches!(self, Self::Scale(..) | Self::Uncordon(_) | Self::KeepOff(_))
+        matches!(self, Self::Scale(..) | Self::Restart(_) | Self::Uncordon(_) | Self::KeepOff(_))
     }
 
     /// Whether taking it back updates an object that webhooks often admit.
@@ -92,8 +103,8 @@ impl Change {
             (Self::Last(_), Self::Last(_)) => true,
             // A rollout moves the pods that another replica would stand in for.
             (
-                Self::Scale(one, _) | Self::KeepOff(one),
-                Self::Scale(other, _) | Self::KeepOff(other),
+                Self::Scale(one, _) | Self::Restart(one) | Self::KeepOff(one),
+                Self::Scale(other, _) | Self::Restart(other) | Self::KeepOff(other),
             ) => one == other,
             (
                 Self::Allow(one, _) | Self::Deselect(one),

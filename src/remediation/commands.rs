@@ -1,108 +1,139 @@
-//! The commands of a way: what changes the cluster, and what puts it back after the work.
+//! Turns the changes that the search chose into ordered actions, and the actions that undo them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::checks;
 use crate::checks::drain::preflight::Request;
-use crate::cluster::objects::{HorizontalPodAutoscaler, PodDisruptionBudget, Toleration};
+use crate::cluster::objects::{HorizontalPodAutoscaler, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
-use crate::document::kubectl::Kubectl;
+use crate::document::action::{Action, Condition, Object, Targets};
 use crate::document::preflight::{ServedKind, Until};
 use crate::kubernetes::eviction;
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::before::Before;
-use crate::text::harmless;
 
 use super::altered::cordoned_together;
 use super::change::{Change, Name};
 use super::search::Judged;
-use super::{replicas, tolerations};
+use super::{replicas, restart, tolerations};
 
-/// Selects no pod, as none has this label.
+/// A label that no pod has. A PDB that requires it selects nothing.
 const NO_POD: &str = "gpustack-ha/no-pod";
 
-/// Makes the disruption controller count a budget anew.
-const COUNTED: &str = "gpustack-ha/recount";
+/// An annotation whose only purpose is to make the disruption controller resync a PDB.
+const RECOUNT: &str = "gpustack-ha/recount";
 
-/// What is typed before the drain, and after the work on the nodes.
+/// The actions before the drain, and those after the work on the nodes.
 #[derive(Debug, Default)]
-pub struct Commands {
-    /// Before the drain.
-    pub before: Vec<String>,
-    /// After the work.
-    pub after: Vec<String>,
+pub struct Actions {
+    pub before: Vec<Action>,
+    pub after: Vec<Action>,
 }
 
-/// Workloads of a namespace that are to have the same number of replicas.
-type Replicas = BTreeMap<(String, i64), Vec<String>>;
+impl Actions {
+    fn push(&mut self, action: Action, undo: Action) {
+        self.before.push(action);
+        self.after.push(undo);
+    }
+}
 
-struct Writer<'a> {
-    kubectl: &'a Kubectl,
+struct Builder<'a> {
     snapshot: &'a Snapshot,
     judged: &'a Judged,
 }
 
-/// The commands for these changes.
-pub fn commands(
+/// Builds the actions for a set of changes.
+pub fn actions(
     request: &Request,
     snapshot: &Snapshot,
     changes: &[Change],
     judged: &Judged,
-) -> Commands {
-    let Request { kubectl, nodes, .. } = request;
-    let writer = Writer { kubectl, snapshot, judged };
-    let mut commands = Commands::default();
+) -> Actions {
+    let nodes = &request.nodes;
+    let builder = Builder { snapshot, judged };
+    let mut actions = Actions::default();
     if !cordoned_together(request, changes).is_empty() {
+        // Without the cordon, a new pod could start on a node that is about to be drained.
         if changes.iter().any(Change::moves_pods) {
-            commands.before.push(writer.on_nodes("cordon", nodes));
+            actions.before.push(Action::Cordon(nodes.clone()));
         }
-        commands.after.push(writer.on_nodes("uncordon", nodes));
+        actions.after.push(Action::Uncordon(nodes.clone()));
     }
     if changes.contains(&Change::LeaveModels) {
-        // A name from a file may hold a line break, which would end the comment.
-        let nodes = harmless(&nodes.join(", "), false).into_owned();
-        commands.before.push(format!(
-            "# in GPUStack: put {nodes} into maintenance mode (Workers, Enter Maintenance Mode)"
-        ));
-        commands.after.push(format!("# in GPUStack: end the maintenance mode of {nodes}"));
+        let nodes = nodes.join(", ");
+        actions.push(
+            Action::Manual(format!(
+                "in GPUStack: put {nodes} into maintenance mode (Workers, Enter Maintenance Mode)"
+            )),
+            Action::Manual(format!("in GPUStack: end the maintenance mode of {nodes}")),
+        );
     }
-    writer.nodes(changes, &mut commands);
-    // Budgets do not need what moved, and must not stay changed if that never gets Ready.
-    let budgets = writer.budgets(changes);
-    commands.after.extend(budgets.after);
-    if changes.iter().any(Change::asks_webhooks) {
-        commands.after.extend(writer.webhooks());
-    }
-    writer.jobs(changes, &mut commands);
-    writer.tolerations(changes, &mut commands);
-    writer.scale(changes, &mut commands);
-    commands.before.extend(budgets.before);
-    commands.before.extend(judged.first_drain.clone());
-    commands
-}
-
-impl Writer<'_> {
-    fn on_nodes(&self, verb: &str, nodes: &[String]) -> String {
-        self.kubectl.line(std::iter::once(verb).chain(nodes.iter().map(String::as_str)))
-    }
-
-    fn patch(&self, kind: &str, (namespace, name): &Name, change: &str) -> String {
-        self.kubectl.line(["patch", kind, name, "-n", namespace, "--type=merge", "-p", change])
-    }
-
-    fn nodes(&self, changes: &[Change], commands: &mut Commands) {
-        for change in changes {
-            if let Change::Uncordon(node) = change {
-                commands.before.push(self.kubectl.line(["uncordon", node]));
-                commands.after.push(self.kubectl.line(["cordon", node]));
-            }
+    for change in changes {
+        if let Change::Uncordon(node) = change {
+            actions.push(Action::Uncordon(vec![node.clone()]), Action::Cordon(vec![node.clone()]));
         }
     }
+    // PDBs are restored first, so that a later wait that times out cannot leave them loosened.
+    let budgets = builder.budgets(changes);
+    actions.after.extend(budgets.after);
+    if changes.iter().any(Change::asks_webhooks) {
+        actions.after.extend(builder.wait_for_webhooks());
+    }
+    for change in changes {
+        if let Change::Suspend(job) = change {
+            let suspend = |on: bool| patch("job", job, json!({"spec": {"suspend": on}}));
+            actions.push(suspend(true), suspend(false));
+        }
+    }
+    builder.tolerations(changes, &mut actions);
 
-    /// What puts a workload or a Job back calls webhooks: waits for a Ready pod of those that the
-    /// drain took down.
-    fn webhooks(&self) -> Vec<String> {
+    builder.scale(changes, &mut actions);
+    actions.before.extend(restart::actions(snapshot, changes.iter().filter_map(Change::restarted)));
+    actions.before.extend(budgets.before);
+    actions.before.extend(judged.first_drain.clone().map(Action::Drain));
+    actions
+}
+
+/// Groups workloads that share a namespace and a value, so that one command covers each group.
+pub fn group_by_namespace<'k, T: Ord>(
+    workloads: impl Iterator<Item = (&'k WorkloadKey, T)>,
+) -> Vec<(Targets, T)> {
+    let mut groups: BTreeMap<(String, T), Vec<String>> = BTreeMap::new();
+    for (key, value) in workloads {
+        groups.entry((key.namespace.clone(), value)).or_default().push(key.reference());
+    }
+    let groups = groups.into_iter();
+    groups
+        .map(|((namespace, value), references)| (Targets { namespace, references }, value))
+        .collect()
+}
+
+fn object(resource: &'static str, (namespace, name): &Name) -> Object {
+    Object { resource, namespace: namespace.clone(), name: name.clone() }
+}
+
+fn patch(resource: &'static str, name: &Name, patch: Value) -> Action {
+    Action::Patch { object: object(resource, name), patch }
+}
+
+/// Scales a workload through the bounds of its autoscaler, which would revert `kubectl scale`.
+fn raise_autoscaler(scaler: &HorizontalPodAutoscaler, replicas: i64, actions: &mut Actions) {
+    let (meta, spec) = (&scaler.metadata, &scaler.spec);
+    let name = (meta.namespace.to_string(), meta.name.clone());
+    let bounds = |min: Option<i64>, max: i64| {
+        patch("hpa", &name, json!({"spec": {"minReplicas": min, "maxReplicas": max}}))
+    };
+    actions.push(
+        bounds(Some(replicas), spec.max_replicas.max(replicas)),
+        bounds(spec.min_replicas, spec.max_replicas),
+    );
+}
+
+impl Builder<'_> {
+    /// Waits for the webhooks that the drain took down, because undoing a change calls them.
+    fn wait_for_webhooks(&self) -> Vec<Action> {
         let rows = self.judged.document.unserved.iter();
         let down =
             rows.filter(|row| row.what == ServedKind::Webhook && row.until != Until::Already);
@@ -111,138 +142,81 @@ impl Writer<'_> {
         let losses = self.judged.document.losses.iter();
         let gone = losses.filter(|loss| {
             loss.kind == "Deployment"
-                && (loss.lowest == 0 || loss.after.least == 0)
+                && loss.is_down()
                 && loss.after_uncordon.most > 0
                 && namespaces.contains(loss.namespace.as_str())
         });
-        gone.map(|loss| {
-            let name = format!("deployment/{}", loss.name);
-            // The field is there only while a pod is Ready.
-            let ready = "--for=jsonpath={.status.readyReplicas}";
-            self.kubectl.line(["wait", &name, "-n", &loss.namespace, ready, "--timeout=10m"])
+        gone.map(|loss| Action::Wait {
+            targets: Targets {
+                namespace: loss.namespace.clone(),
+                references: vec![format!("deployment/{}", loss.name)],
+            },
+            condition: Condition::AnyReady,
         })
         .collect()
     }
 
-    fn jobs(&self, changes: &[Change], commands: &mut Commands) {
-        let suspend = |on: bool| json!({"spec": {"suspend": on}}).to_string();
-        for change in changes {
-            if let Change::Suspend(job) = change {
-                commands.before.push(self.patch("job", job, &suspend(true)));
-                commands.after.push(self.patch("job", job, &suspend(false)));
-            }
-        }
-    }
-
-    /// Rollouts, whose new pods do not come back to the nodes.
-    fn tolerations(&self, changes: &[Change], commands: &mut Commands) {
-        let before = Before::new(self.snapshot);
+    /// Rolls out pods without the toleration of a cordon, so that they stay off the drained nodes.
+    fn tolerations(&self, changes: &[Change], actions: &mut Actions) {
         for change in changes {
             let Change::KeepOff(workload) = change else { continue };
+            let before = Before::new(self.snapshot);
             let Some((old, new)) = tolerations::without_cordon(&before, workload) else { continue };
-            let (namespace, name) = (&workload.namespace, &workload.name);
-            let patch = |list: &[Toleration]| {
-                let name = (namespace.clone(), name.clone());
-                self.patch("deployment", &name, &tolerations::patch(list).to_string())
-            };
-            let rollout =
-                ["rollout", "status", &workload.reference(), "-n", namespace, "--timeout=10m"];
-            commands.before.extend([patch(&new), self.kubectl.line(rollout)]);
-            commands.after.push(patch(&old));
+            let name = (workload.namespace.clone(), workload.name.clone());
+            let [new, old] =
+                [new, old].map(|it| patch("deployment", &name, tolerations::patch(&it)));
+            actions.push(new, old);
+            actions
+                .before
+                .push(Action::Wait { targets: workload.into(), condition: Condition::RolledOut });
         }
     }
 
-    fn scale(&self, changes: &[Change], commands: &mut Commands) {
-        let (mut more, mut as_before) = (Replicas::new(), Replicas::new());
-        let mut ready = Replicas::new();
-        commands.after.extend(self.whole_sets(changes));
+    fn scale(&self, changes: &[Change], actions: &mut Actions) {
+        let mut scaled = Vec::new();
         for change in changes {
             let Change::Scale(workload, added) = change else { continue };
             let desired = replicas::desired(self.snapshot, workload).unwrap_or(1);
-            if let Some(scaler) = checks::autoscaler(self.snapshot, workload) {
-                self.autoscaler(scaler, desired + added, commands);
-            }
-            if checks::autoscaler(self.snapshot, workload).is_none() {
-                for (group, number) in [(&mut more, desired + added), (&mut as_before, desired)] {
-                    let key = (workload.namespace.clone(), number);
-                    let scaled = replicas::scaled_through(self.snapshot, workload);
-                    group
-                        .entry(key)
-                        .or_default()
-                        .push(scaled.as_ref().unwrap_or(workload).reference());
+            match checks::autoscaler(self.snapshot, workload) {
+                Some(scaler) => raise_autoscaler(scaler, desired + added, actions),
+                None => {
+                    let target = replicas::scaled_through(self.snapshot, workload);
+                    scaled.push((
+                        target.unwrap_or_else(|_| workload.clone()),
+                        desired,
+                        desired + added,
+                    ));
                 }
             }
         }
-        let kinds = ["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"];
-        let gaining = self.judged.ready.iter();
-        for (workload, number) in gaining.filter(|(key, _)| kinds.contains(&key.kind.as_str())) {
-            let key = (workload.namespace.clone(), *number);
-            ready.entry(key).or_default().push(workload.reference());
-        }
-        let scale = |((namespace, number), names): ((String, i64), Vec<String>)| {
-            let replicas = format!("--replicas={number}");
-            let words = names.iter().map(String::as_str);
-            let words = std::iter::once("scale").chain(words);
-            self.kubectl.line(words.chain(["-n", &namespace, &replicas]))
-        };
-        commands.before.extend(more.into_iter().map(scale));
-        commands.before.extend(ready.into_iter().map(|ready| self.wait(ready)));
-        commands.after.extend(as_before.into_iter().map(scale));
+        let scale = |(targets, replicas)| Action::Scale { targets, replicas };
+        let raised = group_by_namespace(scaled.iter().map(|(key, _, to)| (key, *to)));
+        actions.before.extend(raised.into_iter().map(scale));
+        let restored = group_by_namespace(scaled.iter().map(|(key, from, _)| (key, *from)));
+        actions.after.extend(restored.into_iter().map(scale));
+
+        // `kubectl scale` returns before the new pods are Ready.
+        let ready = self.judged.ready.iter().map(|(key, ready)| (key, *ready));
+        let ready = ready.filter(|(key, _)| replicas::desired(self.snapshot, key).is_some());
+        actions.before.extend(group_by_namespace(ready).into_iter().map(|(targets, ready)| {
+            Action::Wait { targets, condition: Condition::ReadyReplicas(ready) }
+        }));
     }
 
-    /// Waits until all replicas of the StatefulSets are Ready that are scaled down afterwards: they give
-    /// up their highest ordinal, even if no other pod is Ready.
-    fn whole_sets(&self, changes: &[Change]) -> Vec<String> {
-        let mut whole = Replicas::new();
-        for (workload, number) in &self.judged.ready {
-            let scaled =
-                |change: &Change| change.scaled_set().is_some_and(|(set, _)| set == workload);
-            let mut losses = self.judged.document.losses.iter();
-            let never = losses.any(|loss| loss.of(workload) && loss.after_uncordon.least < *number);
-            if changes.iter().any(scaled) && !never {
-                let key = (workload.namespace.clone(), *number);
-                whole.entry(key).or_default().push(workload.reference());
-            }
-        }
-        whole.into_iter().map(|ready| self.wait(ready)).collect()
-    }
-
-    fn wait(&self, ((namespace, number), names): ((String, i64), Vec<String>)) -> String {
-        // Not for `Available`: a rollout may stand still for other reasons.
-        let until = format!("--for=jsonpath={{.status.readyReplicas}}={number}");
-        let words = std::iter::once("wait").chain(names.iter().map(String::as_str));
-        self.kubectl.line(words.chain(["-n", &namespace, &until, "--timeout=10m"]))
-    }
-
-    /// What a workload's autoscaler sets is set by its bounds.
-    fn autoscaler(&self, scaler: &HorizontalPodAutoscaler, replicas: i64, commands: &mut Commands) {
-        let (meta, spec) = (&scaler.metadata, &scaler.spec);
-        let name = (meta.namespace.to_string(), meta.name.clone());
-        let bounds = |least: Option<i64>, most: i64| {
-            json!({"spec": {"minReplicas": least, "maxReplicas": most}}).to_string()
-        };
-        let more = bounds(Some(replicas), spec.max_replicas.max(replicas));
-        commands.before.push(self.patch("hpa", &name, &more));
-        let as_before = bounds(spec.min_replicas, spec.max_replicas);
-        commands.after.push(self.patch("hpa", &name, &as_before));
-    }
-
-    fn budgets(&self, changes: &[Change]) -> Commands {
-        let mut commands = Commands::default();
+    fn budgets(&self, changes: &[Change]) -> Actions {
+        let mut actions = Actions::default();
         for change in changes {
             let Some(budget) = change.budget() else { continue };
             let Some(old) = self.snapshot.budgets.find(&budget.0, &budget.1) else { continue };
             let (new, back) = self.budget_patches(change, budget, old);
-            commands.before.push(self.patch("pdb", budget, &new));
-            commands.after.push(self.patch("pdb", budget, &back));
+            actions.push(patch("pdb", budget, new), patch("pdb", budget, back));
         }
-        for (namespace, name) in self.neglected(changes) {
+        for budget in self.neglected(changes) {
             let annotate =
-                |word: &str| self.kubectl.line(["annotate", "pdb", &name, "-n", &namespace, word]);
-            commands.before.push(annotate(&format!("{COUNTED}=")));
-            commands.after.push(annotate(&format!("{COUNTED}-")));
+                |value| Action::Annotate { object: object("pdb", &budget), key: RECOUNT, value };
+            actions.push(annotate(Some("")), annotate(None));
         }
-        commands
+        actions
     }
 
     /// The change of a budget, and what takes it back.
@@ -251,7 +225,7 @@ impl Writer<'_> {
         change: &Change,
         (namespace, name): &Name,
         old: &PodDisruptionBudget,
-    ) -> (String, String) {
+    ) -> (Value, Value) {
         let (new, back) = match change {
             Change::EvictUnready(_) => (
                 json!({"unhealthyPodEvictionPolicy": "AlwaysAllow"}),
@@ -274,7 +248,7 @@ impl Writer<'_> {
                 )
             }
         };
-        (json!({"spec": new}).to_string(), json!({"spec": back}).to_string())
+        (json!({"spec": new}), json!({"spec": back}))
     }
 
     /// Budgets that share pods with one that no longer selects any: the disruption controller

@@ -26,6 +26,12 @@ pub fn steps(changes: &[Change], snapshot: &Snapshot, nodes: &[String]) -> Vec<S
         let names = words::some_in_words(&kept_off, words::NAMED);
         steps.push(format!("roll out {names} without the toleration of a cordon"));
     }
+    let restarted = Vec::from_iter(changes.iter().filter_map(Change::restarted));
+    match restarted.as_slice() {
+        [] => {}
+        [one] => steps.push(format!("restart {} on another node", one.name)),
+        several => steps.push(format!("restart {} workloads on other nodes", several.len())),
+    }
     steps.extend(more_replicas(changes, snapshot));
     let allowing = changes.iter().filter(|change| matches!(change, Change::Allow(..))).count();
     let off: Vec<String> = changes.iter().filter_map(switched_off).collect();

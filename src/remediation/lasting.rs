@@ -4,6 +4,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::install::Found;
 use crate::gpustack::values;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::extra_pod::{Evidence, Method, can_add_pod};
 
 use super::change::Change;
 use super::replicas;
@@ -15,6 +16,11 @@ const HELM: &str = "meta.helm.sh/release-name";
 pub fn settings(snapshot: &Snapshot, found: &Found<'_>, changes: &[Change]) -> Vec<String> {
     let settings = changes.iter().filter_map(|change| match change {
         Change::Scale(workload, more) => setting(snapshot, found, workload, *more),
+        Change::Restart(workload)
+            if can_add_pod(snapshot, workload, Method::Scale) == Ok(Evidence::Catalog) =>
+        {
+            setting(snapshot, found, workload, 1)
+        }
         Change::KeepOff(workload) => {
             let install = found.one()?;
             let id = install.component_of(&workload.namespace, &workload.name)?;

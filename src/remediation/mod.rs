@@ -20,6 +20,7 @@ mod problem;
 mod quorum;
 mod reasons;
 mod replicas;
+mod restart;
 mod search;
 mod tolerations;
 pub mod what_if;
@@ -32,18 +33,18 @@ use typed_arena::Arena;
 use crate::checks::drain::preflight::{self, Request};
 use crate::cluster::answers::Answers;
 use crate::cluster::snapshot::Snapshot;
+use crate::document::action::{Action, Command};
 use crate::document::codes::Code;
 use crate::document::downtime::{Downtime, Fate};
 use crate::document::drain_plan::{BlockedNode, DrainPlan};
-use crate::document::finding::{Certainty, Finding, Helps, Remedy, Severity, Verdict};
+use crate::document::finding::{Certainty, ExtraPod, Finding, Helps, Remedy, Severity, Verdict};
 use crate::document::outcome::DrainOutcome;
 use crate::document::plan;
 use crate::document::plan::Way;
-use crate::document::preflight::{DrainPreflight, WorkloadLoss};
+use crate::document::preflight::DrainPreflight;
 use crate::gpustack::install::Found;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::before::Before;
-use crate::text::harmless;
 
 use change::Change;
 use problem::Problems;
@@ -74,6 +75,26 @@ pub fn add(
     found: &Found<'_>,
     request: &Request,
 ) -> Option<Request> {
+    add_plans(document, snapshot, found, request, true)
+}
+
+/// Like [`add`], for one node of a run that goes on to drain other nodes.
+pub fn add_for_run(
+    document: &mut DrainPreflight,
+    snapshot: &Snapshot,
+    found: &Found<'_>,
+    request: &Request,
+) {
+    add_plans(document, snapshot, found, request, false);
+}
+
+fn add_plans(
+    document: &mut DrainPreflight,
+    snapshot: &Snapshot,
+    found: &Found<'_>,
+    request: &Request,
+    may_restart: bool,
+) -> Option<Request> {
     // What is not known is to be read first.
     if matches!(document.verdict, Verdict::Safe | Verdict::Unknown) {
         return None;
@@ -90,11 +111,14 @@ pub fn add(
         return None;
     }
     let mut search = Search::new(snapshot, found, request);
+    search.may_restart = may_restart;
     search.start_from(document);
     let mut ways = search_ways(document, search, found, &now);
     if ways.is_empty() && now.open > 0 && webhooks_may_refuse(document) {
         let agreed = where_webhooks_agree(snapshot, request);
-        ways = search_ways(document, Search::new(&agreed, found, request), found, &now);
+        let mut search = Search::new(&agreed, found, request);
+        search.may_restart = may_restart;
+        ways = search_ways(document, search, found, &now);
         if ways.is_empty() {
             ways.extend(without_change(&agreed, found, request));
         }
@@ -118,7 +142,7 @@ pub fn add(
         document.no_way_out.clear();
     }
     if ways.is_empty() && document.drain.outcome == DrainOutcome::Finishes {
-        retract(&mut document.findings, snapshot);
+        retract(&mut document.findings);
         ways.extend(as_it_is(document, request, now).map(|way| (way, request.clone())));
     }
     let drain = ways.first().map(|(_, request)| request.clone());
@@ -169,56 +193,6 @@ fn search_ways(
     ways
 }
 
-/// Takes back the advice to run more replicas of a workload that cannot, or not so few.
-fn retract_impossible(
-    findings: &mut [Finding],
-    search: &Search<'_>,
-    chosen: &[Change],
-    without: &str,
-) {
-    let base = search.clusters.base;
-    for finding in findings {
-        let Some(command) = &finding.remedy.command else { continue };
-        let edits = what_if::edits(base, command).unwrap_or_default();
-        let scaled: Vec<(WorkloadKey, i64)> =
-            edits.iter().filter_map(|edit| scaled_by(base, edit)).collect();
-        // Some need more of them than one finding alone tells.
-        let needed = scaled.iter().find_map(|(workload, replicas)| {
-            let chosen = chosen.iter().find_map(|change| match change {
-                Change::Scale(other, more) if other == workload => Some(*more),
-                _ => None,
-            });
-            Some(replicas::desired(base, workload)? + chosen? != *replicas)
-        });
-        let impossible = search.impossible.keys().any(|change| match change {
-            Change::Scale(other, _) => {
-                scaled.iter().any(|(workload, _)| workload == other)
-                    && search.possible_with_room(change)
-            }
-            _ => false,
-        });
-        match needed {
-            Some(true) => finding.remedy = Remedy::new("run the commands of the way out"),
-            None if impossible => {
-                finding.remedy = Remedy::none(without).instead(finding.remedy.instead.take())
-            }
-            _ => {}
-        }
-    }
-}
-
-/// The workload whose number of replicas an edit changes, and to which.
-fn scaled_by(snapshot: &Snapshot, edit: &what_if::Edit) -> Option<(WorkloadKey, i64)> {
-    let workload = WorkloadKey {
-        kind: edit.kind.info().kind.to_owned(),
-        namespace: edit.namespace.clone(),
-        name: edit.name.clone(),
-    };
-    let now = replicas::desired(snapshot, &workload)?;
-    let replicas = edit.object.as_ref()?["spec"]["replicas"].as_i64()?;
-    (replicas != now).then_some((workload, replicas))
-}
-
 /// The drain as it was asked for, where it finishes and nothing can be done before it.
 fn as_it_is(document: &DrainPreflight, request: &Request, now: Problems) -> Option<Way> {
     let mut findings = document.findings.iter();
@@ -237,13 +211,17 @@ fn as_it_is(document: &DrainPreflight, request: &Request, now: Problems) -> Opti
     let mut after = plain.after.clone();
     let remedies = document.findings.iter().map(|finding| &finding.remedy);
     for remedy in remedies.filter(|remedy| remedy.helps == Helps::After) {
-        let line = remedy
-            .command
-            .clone()
-            .unwrap_or_else(|| format!("# {}", harmless(remedy.alone(), false)));
+        let action = match &remedy.command {
+            Some(line) => Action::Shell(line.clone()),
+            None => Action::Manual(remedy.alone().to_owned()),
+        };
+        let command = Command::new(&request.kubectl, action);
+        let line = command.to_string();
         let uncordons = |node: &String| line == request.kubectl.line(["uncordon", node]);
-        if !after.contains(&line) && !request.nodes.iter().any(uncordons) {
-            after.push(line);
+        if after.iter().all(|known| known.to_string() != line)
+            && !request.nodes.iter().any(uncordons)
+        {
+            after.push(command);
         }
     }
     Some(Way {
@@ -268,13 +246,6 @@ fn crowds_out(document: &DrainPreflight, judged: &Judged, changes: &[Change]) ->
     pending.any(|key| !document.after.pending.contains(key) && !scaled.contains(key))
 }
 
-/// Whether StatefulSets that gain a replica lack one again until the nodes are uncordoned.
-fn short_sets(document: &DrainPreflight, changes: &[Change]) -> bool {
-    let short = |loss: &WorkloadLoss| loss.after.least < loss.before;
-    let mut sets = changes.iter().filter_map(Change::scaled_set);
-    sets.any(|(set, _)| document.losses.iter().any(|loss| loss.of(set) && short(loss)))
-}
-
 /// Whether it depends on the answer of a webhook how the drain ends. One of an operator moves the pod
 /// once it has refused its eviction: nothing is learned from a dry run.
 fn webhooks_may_refuse(document: &DrainPreflight) -> bool {
@@ -292,7 +263,7 @@ fn without_change(
     request: &Request,
 ) -> Option<(Way, Request)> {
     let mut document = preflight::assess(snapshot, found, request);
-    retract(&mut document.findings, snapshot);
+    retract(&mut document.findings);
     let now = problem::of(&document, snapshot, request);
     as_it_is(&document, request, now).map(|way| (way, request.clone()))
 }
@@ -311,7 +282,8 @@ fn ask_webhooks(way: &mut Way, drain: &Request) {
             false => format!("{last} if the dry run passes"),
         };
     }
-    way.before.push(format!("{} --dry-run=server --timeout=20s", way.drain_command));
+    let dry_run = format!("{} --dry-run=server --timeout=20s", way.drain_command);
+    way.before.push(Command::new(&drain.kubectl, Action::Drain(dry_run)));
 }
 
 /// The cluster as it is if webhooks approve the evictions on which nobody has asked them.
@@ -323,21 +295,6 @@ fn where_webhooks_agree(snapshot: &Snapshot, request: &Request) -> Snapshot {
         }
     }
     Snapshot { answers: Arc::new(answers), ..snapshot.clone() }
-}
-
-/// Takes back the advice to run more replicas, which was tried and does not help.
-pub fn retract(findings: &mut [Finding], snapshot: &Snapshot) {
-    for finding in findings {
-        let command = finding.remedy.command.as_ref();
-        let scales = |line: &String| {
-            what_if::edits(snapshot, line)
-                .is_ok_and(|edits| edits.iter().any(|edit| scaled_by(snapshot, edit).is_some()))
-        };
-        if command.is_some_and(scales) {
-            finding.remedy = Remedy::none("drain when the outage is acceptable")
-                .instead(finding.remedy.instead.take());
-        }
-    }
 }
 
 /// Of so many causes that block nodes of a plan a way out is searched for.
@@ -382,7 +339,7 @@ fn way(search: &Search<'_>, found: &Found<'_>, changes: &[Change], judged: &Judg
     let kubectl = &search.request.kubectl;
     let snapshot = search.clusters.base;
     let nodes = &search.request.nodes;
-    let commands = commands::commands(search.request, snapshot, changes, judged);
+    let actions = commands::actions(search.request, snapshot, changes, judged);
     let moves = changes.iter().any(Change::moves_pods);
     let holds = !moves || (1..DRAWS).all(|draw| search.holds(changes, judged, draw));
     let document = &judged.document;
@@ -394,6 +351,10 @@ fn way(search: &Search<'_>, found: &Found<'_>, changes: &[Change], judged: &Judg
             problem::of_model(&model.model, until)
         }));
     }
+    downtime.extend(changes.iter().filter_map(|change| match change {
+        Change::Suspend(job) => Some(Downtime::suspended_job(job)),
+        _ => None,
+    }));
     let mut fewer_replicas = in_words::fewer_replicas(document, changes);
     let quorums = Vec::from_iter(downtime.iter().filter(|down| down.fate == Fate::MayLoseQuorum));
     fewer_replicas.retain(|fewer| quorums.iter().all(|down| down.name != fewer.name));
@@ -414,16 +375,61 @@ fn way(search: &Search<'_>, found: &Found<'_>, changes: &[Change], judged: &Judg
         fewer_replicas,
         steps: in_words::steps(changes, snapshot, nodes),
         remarks,
-        needs_nodes: short_sets(document, changes),
+
         in_two_parts: judged.first_drain.is_some(),
         in_turn: document.uncordon.is_none(),
         delete_node: nodes.iter().find_map(|node| {
             let deletes = kubectl.line(["delete", "node", node]);
             commands_of(document).any(|command| *command == deletes).then_some(deletes)
         }),
-        before: commands.before,
-        after: commands.after,
+        before: Command::all(kubectl, actions.before),
+        after: Command::all(kubectl, actions.after),
+        restarted: changes
+            .iter()
+            .filter_map(Change::restarted)
+            .map(|key| key.name.clone())
+            .collect(),
         lasting: lasting::settings(snapshot, found, changes),
         ..Way::of(drain_command, document.drain.outcome, certainty, document.verdict)
+    }
+}
+
+/// Withdraws a finding's advice to add a pod if the search found it impossible, or chose otherwise.
+fn retract_impossible(
+    findings: &mut [Finding],
+    search: &Search<'_>,
+    chosen: &[Change],
+    fallback: &str,
+) {
+    for finding in findings {
+        let Some(advised) = advised_change(&finding.remedy, search.clusters.base) else { continue };
+        let same_workload = |change: &&Change| change.adds_pod_to() == advised.adds_pod_to();
+        match chosen.iter().find(same_workload) {
+            // A finding advises a scale-up only with evidence, so it remains valid beside a restart.
+            Some(change) if *change == advised || change.restarted().is_some() => {}
+            Some(_) => finding.remedy = Remedy::new("run the commands of the way out"),
+            None if search.impossible.keys().any(|change| same_workload(&change)) => {
+                finding.remedy = Remedy::none(fallback).instead(finding.remedy.instead.take());
+            }
+            None => {}
+        }
+    }
+}
+
+fn advised_change(remedy: &Remedy, snapshot: &Snapshot) -> Option<Change> {
+    Some(match remedy.extra_pod.clone()? {
+        ExtraPod::Restart(workload) => Change::Restart(workload),
+        ExtraPod::Scale(workload, replicas) => {
+            let more = replicas - replicas::desired(snapshot, &workload)?;
+            Change::Scale(workload, more)
+        }
+    })
+}
+
+/// Withdraws all advice to add a pod, after the search has shown that it does not help.
+pub fn retract(findings: &mut [Finding]) {
+    for finding in findings.iter_mut().filter(|finding| finding.remedy.extra_pod.is_some()) {
+        finding.remedy = Remedy::none("drain when the outage is acceptable")
+            .instead(finding.remedy.instead.take());
     }
 }

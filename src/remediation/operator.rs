@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use crate::catalog::operators;
 use crate::checks::drain::preflight::{self, Request};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::action::{self, Command};
 use crate::document::finding::Certainty;
 use crate::document::plan;
 use crate::document::plan::Way;
@@ -33,13 +34,12 @@ pub fn way(
         return None;
     }
     let kubectl = &request.kubectl;
-    let commands = |steps: &mut dyn Iterator<Item = Vec<String>>| -> Vec<String> {
-        let mut lines: Vec<String> = steps.filter_map(|words| kubectl.program(&words)).collect();
-        lines.dedup();
-        lines
+    let commands = |steps: &mut dyn Iterator<Item = Vec<String>>| -> Vec<Command> {
+        let mut commands = Command::all(kubectl, steps.map(action::Action::Run));
+        commands.dedup();
+        commands
     };
-    let nodes = request.nodes.iter().map(String::as_str);
-    let mut back = vec![kubectl.line(std::iter::once("uncordon").chain(nodes))];
+    let mut back = vec![Command::new(kubectl, action::Action::Uncordon(request.nodes.clone()))];
     back.extend(commands(&mut steps.values().filter_map(|step| undone(&step.command))));
     let (command, outcome) = (after.drain_command.clone(), after.drain.outcome);
     Some(Way {

@@ -1,5 +1,7 @@
 //! What is wrong with a drain, read from its document.
 
+use std::collections::BTreeSet;
+
 use crate::catalog::operators::{self, Recreation};
 use crate::checks::drain::preflight::Request;
 use crate::cluster::snapshot::Snapshot;
@@ -220,25 +222,6 @@ fn lost(row: &EvictionRow, snapshot: &Snapshot) -> Option<Downtime> {
     }
 }
 
-/// A StatefulSet that has no Ready pod once it is scaled down by so many again: it gives up its highest
-/// ordinals, and the pods that the drain evicted do not run after it either.
-pub fn of_scaling_back(
-    document: &DrainPreflight,
-    set: &WorkloadKey,
-    more: i64,
-) -> Option<Downtime> {
-    let mut losses = document.losses.iter();
-    let loss = losses.find(|loss| loss.of(set))?;
-    let gone = loss.after_uncordon.least < loss.before && loss.after_uncordon.least <= more;
-    gone.then(|| Downtime {
-        length: Length::UntilReplaced,
-        what: format!("statefulset {} ({})", set.name, set.namespace),
-        name: set.name.clone(),
-        fate: Fate::NoReadyPod,
-        until: "once you scale it back, until its first pod runs again".to_owned(),
-    })
-}
-
 /// A model that GPUStack serves from the node alone.
 pub fn of_model(model: &str, until: String) -> Downtime {
     Downtime {
@@ -275,4 +258,22 @@ fn no_endpoint(row: &UnservedRow, by: DrainedBy) -> Option<Downtime> {
         None => (webhook.clone(), webhook, Fate::NoEndpoint),
     };
     Some(Downtime { length, what, name, fate, until })
+}
+
+/// Returns the workloads whose outage does not count against the verdict.
+pub fn tolerated_outages(document: &DrainPreflight) -> BTreeSet<WorkloadKey> {
+    let counting = Vec::from_iter(document.findings.iter().filter(|finding| finding.counts()));
+    // A finding about a PDB, a webhook or an API may be due to any workload.
+    let about_a_loss = |finding: &&Finding| document.losses.iter().any(|loss| loss.is(finding));
+    if !counting.iter().all(about_a_loss) {
+        return BTreeSet::new();
+    }
+    let losses = document.losses.iter().filter(|loss| !counting.iter().any(|it| loss.is(it)));
+    losses
+        .map(|loss| WorkloadKey {
+            kind: loss.kind.clone(),
+            namespace: loss.namespace.clone(),
+            name: loss.name.clone(),
+        })
+        .collect()
 }

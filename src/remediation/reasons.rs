@@ -1,12 +1,10 @@
 //! What makes a way out impossible.
 
-use crate::document::finding::{Finding, Severity};
-use crate::document::hindrance::Hindrance;
-
 use super::WorkloadKey;
-use super::change::Change;
 use super::problem::Problem;
 use super::search::{Judged, Search};
+use crate::document::finding::{Finding, Severity};
+use crate::document::hindrance::Hindrance;
 
 /// Why these problems are left, a sentence each.
 pub fn reasons(search: &Search<'_>, judged: &Judged) -> Vec<Hindrance> {
@@ -46,10 +44,11 @@ fn reason(search: &Search<'_>, judged: &Judged, problem: &Problem) -> Option<Hin
 }
 
 fn cannot_scale(search: &Search<'_>, workload: &WorkloadKey) -> Option<String> {
-    search.impossible.iter().find_map(|(change, why)| match change {
-        Change::Scale(other, _) if other == workload => Some(why.clone()),
-        _ => None,
-    })
+    // A restart sorts before a scale-up. It gets further, so its reason is the more specific one.
+    let mut impossible = search.impossible.iter();
+    impossible
+        .find(|(change, _)| change.adds_pod_to() == Some(workload))
+        .map(|(_, why)| why.clone())
 }
 
 fn about<'a>(judged: &'a Judged, name: &str) -> Option<&'a Finding> {

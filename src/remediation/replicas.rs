@@ -1,64 +1,41 @@
-//! More replicas of a workload: whether it can run them, and the pods that its controller makes.
+//! Simulates scaling a workload up: who owns its replica count, and the pods that its controller
+//! creates.
 
+use super::admitted;
 use crate::catalog::operators;
 use crate::checks;
 use crate::cluster::answers::Replacement;
-use crate::cluster::objects::{Pod, PodStatus, PodTemplate, RELEASE, StatefulSet};
+use crate::cluster::objects::{Pod, PodStatus, RELEASE};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::creation::last_attempt;
 use crate::kubernetes::creation::quota::{self, Charge, Quota};
-use crate::kubernetes::host_paths;
-use crate::kubernetes::workloads::{self, Owner, WorkloadKey, stateful_set};
+use crate::kubernetes::workloads::{self, Owner, WorkloadKey};
 use crate::simulation::before::{Before, Made};
+use crate::simulation::extra_pod::{self, Method};
+pub use crate::simulation::extra_pod::{desired_replicas as desired, template};
 use crate::simulation::model::next_spec;
 
-use super::admitted;
-
-/// How many replicas a workload is to run; `None` where `kubectl scale` does not set that.
-pub fn desired(snapshot: &Snapshot, key: &WorkloadKey) -> Option<i64> {
-    let (namespace, name) = (&key.namespace, &key.name);
-    let replicas = match key.kind.as_str() {
-        "Deployment" => snapshot.deployments.find(namespace, name)?.spec.replicas,
-        "StatefulSet" => snapshot.stateful_sets.find(namespace, name)?.spec.replicas,
-        "ReplicaSet" => snapshot.replica_sets.find(namespace, name)?.spec.replicas,
-        "ReplicationController" => {
-            snapshot.replication_controllers.find(namespace, name)?.spec.replicas
-        }
-        _ => return None,
-    };
-    Some(replicas.unwrap_or(1))
-}
-
-/// The template of a workload's pods.
-pub fn template<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Option<&'a PodTemplate> {
-    let (namespace, name) = (&key.namespace, &key.name);
-    match key.kind.as_str() {
-        "Deployment" => Some(&snapshot.deployments.find(namespace, name)?.spec.template),
-        "ReplicaSet" => Some(&snapshot.replica_sets.find(namespace, name)?.spec.template),
-        "ReplicationController" => {
-            Some(&snapshot.replication_controllers.find(namespace, name)?.spec.template)
-        }
-        "StatefulSet" => Some(&snapshot.stateful_sets.find(namespace, name)?.spec.template),
-        "Job" => Some(&snapshot.jobs.find(namespace, name)?.spec.template),
-        _ => None,
-    }
-}
-
-/// Has a workload run more replicas. Gives its new pods, which have no node yet.
+/// Raises the replica count of a workload, and returns its new pods, which have no node yet.
 ///
 /// # Errors
-/// Why it cannot, or why others would not stand in for those that it has.
+/// Fails without evidence that it tolerates more pods, or if the change would not take effect.
 pub fn scale(
     snapshot: &mut Snapshot,
     before: &Before<'_>,
     key: &WorkloadKey,
     more: i64,
 ) -> Result<Vec<Pod>, String> {
-    let desired = desired(snapshot, key)
-        .ok_or_else(|| "its number of replicas cannot be changed".to_owned())?;
+    set_by_another(snapshot, key)?;
+    scaled_through(snapshot, key)?;
+    extra_pod::can_add_pod(snapshot, key, Method::Scale)?;
+    if let Some(owner) = checks::autoscaler(snapshot, key).and_then(|it| it.metadata.controller()) {
+        return Err(format!("{} {} sets the limits of its autoscaler", owner.kind, owner.name));
+    }
+    let desired = desired(snapshot, key).unwrap_or(1);
     let made = before.of_workload(key);
     let newest = made.iter().max_by_key(|made| made.pods.len()).ok_or("it has no pod")?;
-    // Its ReplicaSets would share the replicas out (`pkg/controller/deployment/sync.go`, scale).
+    // The Deployment controller would scale both ReplicaSets proportionally
+    // (`pkg/controller/deployment/sync.go`, scale).
     if made.iter().filter(|made| !made.pods.is_empty()).count() > 1 {
         return Err(
             "its rollout has not finished, so another replica may get either template".into()
@@ -66,74 +43,56 @@ pub fn scale(
     }
     let member = newest.pods.iter().find(|member| member.ready).or(newest.pods.first());
     let model = before.pod(member.ok_or("it has no pod")?.index);
-    let stateful_set = snapshot.stateful_sets.find(&key.namespace, &key.name);
-    let stateful_set = stateful_set.filter(|_| key.kind == "StatefulSet").cloned();
+    admit_pods(snapshot, before, key, model, more)?;
+    raise(snapshot, key, newest, desired + more)?;
+    let name = |number: i64| format!("{}-more-{desired}-{number}", newest.controller);
+    Ok((0..more).map(|number| another(snapshot, model, name(number))).collect())
+}
+
+/// Checks that the controller of `model` can create `count` more pods for other nodes.
+///
+/// # Errors
+/// Names what rejects the pods, or binds them to the same node.
+pub fn admit_pods(
+    snapshot: &Snapshot,
+    before: &Before<'_>,
+    key: &WorkloadKey,
+    model: &Pod,
+    count: i64,
+) -> Result<(), String> {
     if template(snapshot, key).is_some_and(|template| template.spec.node_name.is_some()) {
         return Err("its template names its node, so another one would run there, too".to_owned());
     }
-    data_of_its_own(model, stateful_set.as_ref())?;
-    let unready = || newest.pods.iter().any(|member| !member.ready);
-    if stateful_set.as_ref().is_some_and(stateful_set::ordered) && unready() {
-        return Err("it creates pods in order, and one of them is not Ready".to_owned());
-    }
-    set_by_another(snapshot, key, stateful_set.as_ref())?;
-    scaled_through(snapshot, key)?;
-    if let Some(owner) = checks::autoscaler(snapshot, key).and_then(|it| it.metadata.controller()) {
-        return Err(format!("{} {} sets the limits of its autoscaler", owner.kind, owner.name));
-    }
-    if workloads::owner(snapshot, model).terminating() {
+    let owner = workloads::owner(snapshot, model);
+    if owner.terminating() {
         return Err("it is being deleted".to_owned());
     }
-    for member in &newest.pods {
+    for member in before.of_workload(key).iter().flat_map(|set| &set.pods) {
         if let Some(Replacement::Denied(denied)) =
             snapshot.answers.replacement(before.pod(member.index))
         {
             return Err(admitted::rejection(&denied.message));
         }
     }
-    if let Owner::ReplicaSet { set, .. } = workloads::owner(snapshot, model)
+    if let Owner::ReplicaSet { set, .. } = owner
         && last_attempt::obstacle(snapshot, set).is_some()
     {
         return Err("its last new pod was rejected".to_owned());
     }
     let next = another(snapshot, model, String::new());
-    within_quotas(snapshot, key, &next, more)?;
-    admitted::another_pod(snapshot, &next)?;
-    raise(snapshot, key, newest, desired + more)?;
-    let named = |number: i64| match &stateful_set {
-        Some(set) => {
-            format!("{}-{}", set.metadata.name, set.spec.ordinals.start + desired + number)
-        }
-        None => format!("{}-more-{desired}-{number}", newest.controller),
-    };
-    Ok((0..more).map(|number| another(snapshot, model, named(number))).collect())
+    within_quotas(snapshot, key, &next, count)?;
+    admitted::another_pod(snapshot, &next)
 }
 
-/// Another replica does not stand in for one that keeps data of its own, and pods that share a disk
-/// may not run on two nodes.
-fn data_of_its_own(model: &Pod, stateful_set: Option<&StatefulSet>) -> Result<(), String> {
-    let on_its_disk = model.spec.volumes.iter().any(|volume| volume.empty_dir.is_some())
-        || host_paths::data_directory(model).is_some();
-    let claims_own = |set: &StatefulSet| !set.spec.volume_claim_templates.is_empty();
-    if stateful_set.is_some_and(|set| claims_own(set) || on_its_disk) {
-        return Err("each replica has data of its own, so another one cannot replace it".into());
-    }
-    let claims = model.spec.volumes.iter().any(|volume| volume.persistent_volume_claim.is_some());
-    if claims && stateful_set.is_none() {
-        return Err("another replica would share its volume".to_owned());
-    }
-    Ok(())
-}
-
-/// What somebody else sets is written back.
+/// Checks that no other controller owns the spec of a workload, because it would revert a change.
 ///
 /// # Errors
-/// Who sets it.
-pub fn set_by_another(
-    snapshot: &Snapshot,
-    key: &WorkloadKey,
-    stateful_set: Option<&StatefulSet>,
-) -> Result<(), String> {
+/// Names the owner.
+pub fn set_by_another(snapshot: &Snapshot, key: &WorkloadKey) -> Result<(), String> {
+    let stateful_set = snapshot
+        .stateful_sets
+        .find(&key.namespace, &key.name)
+        .filter(|_| key.kind == "StatefulSet");
     let deployment = snapshot.deployments.find(&key.namespace, &key.name);
     let deployment = deployment.filter(|_| key.kind == "Deployment").map(|it| &it.metadata);
     let Some(meta) = deployment.or(stateful_set.map(|it| &it.metadata)) else { return Ok(()) };
@@ -203,13 +162,7 @@ fn raise(
     replicas: i64,
 ) -> Result<(), String> {
     let (namespace, name) = (&key.namespace, &key.name);
-    if key.kind == "StatefulSet" {
-        let set = snapshot.stateful_sets.find(namespace, name).cloned();
-        let mut set = set.ok_or("it was not read")?;
-        set.spec.replicas = Some(replicas);
-        snapshot.objects.stateful_sets.exchange(vec![set]);
-        return Ok(());
-    }
+
     if key.kind == "ReplicationController" {
         let set = snapshot.replication_controllers.find(namespace, name).cloned();
         let mut set = set.ok_or("it was not read")?;

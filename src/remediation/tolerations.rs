@@ -12,6 +12,7 @@ use crate::kubernetes::scheduling::CORDON;
 use crate::kubernetes::surge::{self, Alone, Surge};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::before::Before;
+use crate::simulation::extra_pod::{self, Method};
 
 use super::{replicas, what_if};
 
@@ -71,7 +72,8 @@ pub fn patch(tolerations: &[Toleration]) -> Value {
 /// Why the rollout does not go through, or takes the workload down.
 pub fn rolled_out(snapshot: Snapshot, workload: &WorkloadKey) -> Result<Snapshot, String> {
     let (namespace, name) = (&workload.namespace, &workload.name);
-    replicas::set_by_another(&snapshot, workload, None)?;
+    replicas::set_by_another(&snapshot, workload)?;
+    extra_pod::can_add_pod(&snapshot, workload, Method::Rollout)?;
     let edit = {
         let before = Before::new(&snapshot);
         let (_, kept) = without_cordon(&before, workload).ok_or("its template was not read")?;
@@ -93,15 +95,9 @@ fn goes_through(
     tolerations: &[Toleration],
 ) -> Result<(), String> {
     let mut new = deployment(before.snapshot(), workload).ok_or("it was not read")?.clone();
-    if new.spec.paused {
-        return Err("its rollout is paused".to_owned());
-    }
+
     new.spec.template.spec.tolerations = tolerations.to_vec().into();
-    let stops = surge::fenceposts(&new)
-        .is_none_or(|(_, unavailable)| unavailable >= new.spec.replicas.unwrap_or(1));
-    if stops {
-        return Err("a rollout stops all of its pods before the first new one is Ready".to_owned());
-    }
+
     let made = before.of_workload(workload);
     let members = made.iter().flat_map(|made| &made.pods);
     let siblings: Vec<&Pod> = members.map(|member| before.pod(member.index)).collect();

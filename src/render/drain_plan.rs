@@ -157,11 +157,12 @@ fn fixes(nodes: &[BlockedNode]) -> Vec<Block> {
 fn way_out(node: &str, way: &Way) -> Vec<Block> {
     let mut blocks = vec![Prose::text(format!("To drain {node}:")).into()];
 
-    blocks.extend(way.before.iter().chain([&way.drain_command]).map(ways::command));
+    blocks.extend(ways::chained(&way.before, Some(&way.drain_command)));
     if !way.after.is_empty() {
         blocks.push(Prose::text(format!("After the work on {node}:")).into());
     }
-    blocks.extend(way.after.iter().map(ways::command));
+    blocks.extend(ways::listed(&way.after));
+    blocks.extend(ways::overlap(way));
     blocks.extend(ways::permanent(way));
     blocks
 }

@@ -135,10 +135,10 @@ fn ways(doc: &DrainerRun, wide: bool) -> Vec<Block> {
     let mut blocks = Vec::new();
     if let Some(way) = doc.ways.first() {
         blocks.extend(ways::goes_down(way, wide));
-        blocks.extend(way.before.iter().map(command));
+        blocks.extend(ways::chained(&way.before, None));
         if !way.after.is_empty() {
             blocks.push(Prose::text("Once it has ended:").into());
-            blocks.extend(way.after.iter().map(command));
+            blocks.extend(ways::listed(&way.after));
         }
     }
     // What decides the answer is said above.

@@ -136,10 +136,6 @@ fn generate<T: JsonSchema>() -> Schema {
     for step in steps {
         RecursiveTransform(step).transform(&mut schema);
     }
-    if let Some(way) = schema.pointer_mut("/$defs/way/properties") {
-        way["drainCommand"]["description"] = json!("The drain command.");
-        way["verdict"]["description"] = json!("Verdict for the drain with this plan.");
-    }
     schema
 }
 

@@ -213,14 +213,15 @@ fn way_out(node: &HeldNode, wide: bool) -> Vec<Block> {
             Prose::text(format!("With these commands for {}, {}", node.node, ways::result(way)))
                 .into(),
         );
-        blocks.extend(way.before.iter().map(command));
+        blocks.extend(ways::chained(&way.before, None));
+        blocks.extend(ways::overlap(way));
         if node.by.is_none_or(|by| by == "kubectl") {
             blocks.push(Prose::text("If kubectl drain does not run any more:").into());
             blocks.push(command(&way.drain_command));
         }
         if !way.after.is_empty() {
             blocks.push(Prose::text(format!("After the work on {}:", node.node)).into());
-            blocks.extend(way.after.iter().map(command));
+            blocks.extend(ways::listed(&way.after));
         }
     }
     if node.ways.is_empty() && !node.no_way_out.is_empty() {

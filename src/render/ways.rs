@@ -1,7 +1,9 @@
 //! The ways out of a drain, for people and as a script.
 
+use crate::document::action::Command;
 use crate::document::finding::{Certainty, Finding, Helps};
 use crate::document::hindrance::Hindrance;
+use crate::document::plan::MAX_LISTED_COMMANDS;
 use crate::document::plan::{FewerReplicas, Way, plain, what_to_do};
 use crate::document::preflight::DrainPreflight;
 use crate::document::{downtime, words};
@@ -57,7 +59,13 @@ pub fn repair_first<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Opti
 pub fn result(way: &Way) -> String {
     let mut clauses = downtime::clauses(&way.downtime);
     if clauses.is_empty() {
-        clauses.push("nothing goes down".to_owned());
+        // Deleted data and interrupted Jobs are among the remarks.
+        let clause = if way.remarks.is_empty() {
+            "nothing goes down"
+        } else {
+            "no workload loses its last Ready pod"
+        };
+        clauses.push(clause.to_owned());
     } else if way.certainty == Certainty::Certain {
         clauses[0].insert_str(0, "it finishes, but ");
     }
@@ -91,7 +99,13 @@ pub fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
             blocks.push(Prose::text("Or, with fewer commands:").into());
         }
         blocks.extend(goes_down(way, wide));
-        blocks.extend(commands(doc, way));
+        if wide || way.command_count() <= MAX_LISTED_COMMANDS {
+            blocks.extend(commands(doc, way));
+        } else {
+            let text = "-o wide lists the commands, and -o sh prints them as a script that undoes its changes on failure.";
+            blocks.push(Prose::text(text).into());
+        }
+        blocks.extend(overlap(way));
         blocks.extend(permanent(way));
     }
     blocks
@@ -99,18 +113,40 @@ pub fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
 
 /// The commands of a way, to be pasted.
 pub fn commands(doc: &DrainPreflight, way: &Way) -> Vec<Block> {
-    let mut before = way.before.clone();
-    if let Some(dry_run) = before.last_mut().filter(|_| way.dry_run) {
-        // A shell goes on with a pasted block after a failure.
-        dry_run.push_str(" &&");
-    }
     let after = match (way.in_turn, way.after.is_empty()) {
         (true, true) => IN_TURN.to_owned(),
         (true, false) => format!("{IN_TURN} After the last node:"),
         (false, _) => format!("After the work on {}:", words::nodes(&doc.nodes)),
     };
-    let drain = before.iter().chain([&way.drain_command]).map(command);
-    drain.chain([Prose::text(after).into()]).chain(way.after.iter().map(command)).collect()
+    let mut blocks = chained(&way.before, Some(&way.drain_command));
+    blocks.push(Prose::text(after).into());
+    blocks.extend(listed(&way.after));
+    blocks
+}
+
+/// Joins commands with `&&`, because a shell otherwise continues a pasted block after a failure.
+pub fn chained(commands: &[Command], drain: Option<&String>) -> Vec<Block> {
+    let lines = commands.iter().map(|command| (command.to_string(), command.is_manual()));
+    let lines = Vec::from_iter(lines.chain(drain.map(|line| (line.clone(), false))));
+    let last = lines.iter().rposition(|(_, manual)| !manual);
+    let joined = lines.into_iter().enumerate().map(|(index, (line, manual))| {
+        if manual || Some(index) == last { line } else { format!("{line} &&") }
+    });
+    joined.map(command).collect()
+}
+
+/// Lists commands that are independent: an undo should go on even if an earlier one has failed.
+pub fn listed(commands: &[Command]) -> impl Iterator<Item = Block> {
+    commands.iter().map(|it| command(it.to_string()))
+}
+
+/// Explains the cost of a restart, and how to abandon one that does not finish.
+pub fn overlap(way: &Way) -> Option<Block> {
+    let names = words::some_in_words(&way.restarted, words::NAMED);
+    let text = format!(
+        "Two pods of {names} overlap briefly, as in an upgrade. If a restart stalls, run `kubectl rollout undo` on it."
+    );
+    (!way.restarted.is_empty()).then(|| Prose::text(text).into())
 }
 
 /// What makes a way out impossible, or one without downtime.
@@ -179,10 +215,10 @@ pub fn script(doc: &DrainPreflight) -> Option<String> {
         down.collect::<String>()
     );
     // A cordon that was there before stays, and a comment alone is no body of a function.
-    let changes = way.after.iter().filter(|line| {
-        !way.before.is_empty() && !line.starts_with('#') && Some(*line) != doc.uncordon.as_ref()
-    });
-    let undo = Vec::from_iter(doc.undo_cordons.iter().chain(changes));
+    let changes = way.after.iter().filter(|it| !way.before.is_empty() && !it.is_manual());
+    let changes =
+        changes.map(Command::to_string).filter(|line| Some(line) != doc.uncordon.as_ref());
+    let undo = Vec::from_iter(doc.undo_cordons.iter().cloned().chain(changes));
     if !undo.is_empty() {
         text.push_str("# Puts everything back.\nput_back() {\n");
         undo.iter().for_each(|line| text.push_str(&format!("  {line} || true\n")));
@@ -192,11 +228,13 @@ pub fn script(doc: &DrainPreflight) -> Option<String> {
              trap 'exit 130' INT\ntrap 'exit 143' TERM HUP\n\n",
         );
     }
-    for line in way.before.iter().chain([&way.drain_command]) {
-        // `set -e` ignores a failure before an `&&`.
-        let stop = if arguments(line).contains(&"&&") { " || exit" } else { "" };
-        text.push_str(&format!("{line}{stop}\n"));
+    for command in &way.before {
+        let cleanup = command.on_failure().map(|undo| format!(" || {{ {undo}; exit 1; }}"));
+        text.push_str(&format!("{command}{}\n", cleanup.unwrap_or_default()));
     }
+    // `set -e` ignores a failure before an `&&`.
+    let stop = if arguments(&way.drain_command).contains(&"&&") { " || exit" } else { "" };
+    text.push_str(&format!("{}{stop}\n", way.drain_command));
     if !undo.is_empty() {
         text.push_str("\ntrap - EXIT INT TERM HUP\n");
     }
@@ -205,7 +243,10 @@ pub fn script(doc: &DrainPreflight) -> Option<String> {
             true => "Drained and uncordoned. To finish".to_owned(),
             false => format!("Drained. After the work on {nodes}"),
         };
-        let after = format!("{when}, run:\n{}", way.after.join("\n"));
+        let after = format!(
+            "{when}, run:\n{}",
+            Vec::from_iter(way.after.iter().map(Command::to_string)).join("\n")
+        );
         text.push_str(&format!("printf '%s\\n' {}\n", shell_quote(&after)));
     }
     Some(text)

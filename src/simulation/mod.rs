@@ -22,6 +22,7 @@ pub mod api_call;
 pub mod assume;
 pub mod before;
 pub mod chooser;
+pub mod extra_pod;
 pub mod ids;
 pub mod model;
 pub mod pending;

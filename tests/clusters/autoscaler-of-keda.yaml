@@ -9,7 +9,7 @@ cases:
     outcome: finishes
     exit: 1
     document:
-      /ways: []
+      /ways/0/before/1: kubectl rollout restart deployment/web -n app
       /findings/0/remedy/command: kubectl patch scaledobject web -n app --type=merge -p '{"spec":{"minReplicaCount":2,"maxReplicaCount":5}}'
 ---
 apiVersion: autoscaling/v2

@@ -23,7 +23,7 @@ cases:
     verdict: unsafe
     outcome: hangs
     exit: 1
-    document: {/headline/todo: run 2 replicas of web (command below).}
+    document: {/headline/todo: "let PDB web allow one disruption during the drain, and restore it afterwards (command below)."}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

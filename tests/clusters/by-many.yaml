@@ -18,7 +18,7 @@ cases:
     verdict: unsafe
     outcome: fails
     exit: 1
-    document: {/done: {least: 0, most: 0}, /ways/0/outcome: finishes, /noWayOut: []}
+    document: {/done: {least: 0, most: 0}, /ways/0/outcome: finishes, /noWayOut/0: "db-1: it runs one replica, and nothing shows that it tolerates two"}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -31,9 +31,9 @@ cases:
     exit: 1
     findings: [pod-awaited: unsafe]
     document: {/ways/0/before: [kubectl cordon n1, kubectl delete pod notebook-1-0 -n app]}
-  a workload whose only pod would go runs a second one first:
+  a single replica gets no second pod without evidence:
     ask: [n1, --by, eks]
     verdict: at-risk
     outcome: finishes
     exit: 1
-    document: {/ways/0/before/0: kubectl scale deployment/notebook -n app --replicas=2, /ways/0/downtime: []}
+    document: {/ways: [], /noWayOut: ["notebook: it runs one replica, and nothing shows that it tolerates two"]}

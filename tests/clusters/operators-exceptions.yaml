@@ -40,14 +40,14 @@ cases:
     document: {/findings/0/remedy/text: "add --force: Mountpoint for S3 makes others in their place"}
   nor is anything lost with it:
     {ask: [bucket, --force], verdict: safe, outcome: finishes, exit: 0, findings: [unmanaged-pod: info]}
-  what is scaled by hand goes back to what git says:
+  a workload that Argo CD syncs is restarted, which git does not revert:
     ask: [git, --timeout=1h]
     reports: ["https://github.com/kube-green/kube-green/issues/259"]
     verdict: unsafe
     outcome: hangs
     exit: 1
     document:
-      /findings/0/remedy/text: "run 2 replicas of web. Set that in git, too, or Argo CD undoes it:"
+      /findings/0/remedy/text: "restart web on another node:"
       /findings/0/consequence: "kubectl drain stops after 1h. git stays cordoned, and web-1-0 keeps running on it"
 ---
 {apiVersion: v1, kind: Service, metadata: {name: hooks, namespace: hooks}, spec: {selector: {app: hooks}, ports: [{port: 443}]}}

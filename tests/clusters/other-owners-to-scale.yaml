@@ -1,4 +1,4 @@
-# Single replicas that no Deployment runs.
+# Workloads that no Deployment runs.
 nodes: [n1, n2, n3, n4]
 namespaces: [app]
 cases:
@@ -8,23 +8,29 @@ cases:
     outcome: finishes
     exit: 1
     document:
-      /ways/0/before/1: kubectl scale rollout/web -n app --replicas=2
-      /ways/0/after/1: kubectl scale rollout/web -n app --replicas=1
+      /ways/0/before/1: kubectl scale rollout/web -n app --replicas=3
+      /ways/0/after/1: kubectl scale rollout/web -n app --replicas=2
   not while it runs two revisions:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, document: {/noWayOut: ["api-a: Rollout api sets its replicas"]}}
   a ReplicationController is scaled:
-    {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, document: {/ways/0/before/1: kubectl scale replicationcontroller/old -n app --replicas=2}}
+    {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, document: {/ways/0/before/1: kubectl scale replicationcontroller/old -n app --replicas=3}}
   and that can be tried:
-    {ask: [n3, --with, kubectl cordon n3, --with, kubectl scale rc/old -n app --replicas=2], verdict: safe, outcome: finishes, exit: 0}
+    {ask: [n3, --with, kubectl cordon n3, --with, kubectl scale rc/old -n app --replicas=3], verdict: safe, outcome: finishes, exit: 0}
 ---
 apiVersion: apps/v1
 kind: ReplicaSet
 metadata: {name: web-a, namespace: app, ownerReferences: [{apiVersion: argoproj.io/v1alpha1, kind: Rollout, name: web, uid: "", controller: true}]}
-spec: {replicas: 1, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main}]}}}
+spec: {replicas: 2, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main}]}}}
 ---
 apiVersion: v1
 kind: Pod
 metadata: {name: web-a-0, namespace: app, labels: {app: web}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-a, uid: "", controller: true}]}
+spec: {nodeName: n1, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: web-a-1, namespace: app, labels: {app: web}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-a, uid: "", controller: true}]}
 spec: {nodeName: n1, containers: [{name: main}]}
 status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
 ---
@@ -53,10 +59,16 @@ status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
 apiVersion: v1
 kind: ReplicationController
 metadata: {name: old, namespace: app}
-spec: {replicas: 1, template: {metadata: {labels: {app: old}}, spec: {containers: [{name: main}]}}}
+spec: {replicas: 2, template: {metadata: {labels: {app: old}}, spec: {containers: [{name: main}]}}}
 ---
 apiVersion: v1
 kind: Pod
 metadata: {name: old-0, namespace: app, labels: {app: old}, ownerReferences: [{apiVersion: v1, kind: ReplicationController, name: old, uid: "", controller: true}]}
+spec: {nodeName: n3, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: old-1, namespace: app, labels: {app: old}, ownerReferences: [{apiVersion: v1, kind: ReplicationController, name: old, uid: "", controller: true}]}
 spec: {nodeName: n3, containers: [{name: main}]}
 status: {phase: Running, conditions: [{type: Ready, status: "True"}]}

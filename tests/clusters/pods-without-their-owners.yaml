@@ -2,13 +2,13 @@
 nodes: [n1, n2, n3, n4, n5, n6, n7]
 namespaces: [app]
 cases:
-  a Terminating pod is no replica:
+  a Terminating pod is no replica, and an unread strategy allows no restart:
     ask: [n1]
     without: [ReplicaSet, Deployment, StatefulSet, Job]
     verdict: at-risk
     outcome: finishes
     exit: 1
-    document: {/ways/0/after/1: kubectl scale deployment/web -n app --replicas=1}
+    document: {/noWayOut: ["web: its Deployment was not read, so it may have to run alone"]}
   a pod of a StatefulSet may come back with the revision that is not Ready:
     {ask: [n2], without: [ReplicaSet, Deployment, StatefulSet, Job], verdict: at-risk, outcome: finishes, exit: 1, findings: [replica-never-ready: at-risk]}
   the newer revision is the one that started later, whatever its ordinal:
@@ -21,7 +21,7 @@ cases:
     verdict: at-risk
     outcome: finishes
     exit: 1
-    document: {/ways/0/before/1: kubectl scale rollout/shop -n app --replicas=2}
+    document: {/ways/0/before/1: kubectl scale rollout/shop -n app --replicas=3}
   it is not known whether a Job has a retry left:
     ask: [n4]
     without: [ReplicaSet, Deployment, StatefulSet, Job]
@@ -107,5 +107,11 @@ status: {currentHealthy: 2, desiredHealthy: 1, expectedPods: 2, disruptionsAllow
 apiVersion: v1
 kind: Pod
 metadata: {name: shop-c3-0, namespace: app, labels: {app: shop, rollouts-pod-template-hash: c3}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: shop-c3, uid: "", controller: true}]}
+spec: {nodeName: n7, containers: [{name: main}]}
+status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: shop-c3-1, namespace: app, labels: {app: shop, rollouts-pod-template-hash: c3}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: shop-c3, uid: "", controller: true}]}
 spec: {nodeName: n7, containers: [{name: main}]}
 status: {phase: Running, conditions: [{type: Ready, status: "True"}]}

@@ -25,7 +25,7 @@ cases:
     verdict: at-risk
     outcome: finishes
     exit: 1
-    document: {/noWayOut: ["solo: its rollout has not finished, so another replica may get either template"]}
+    document: {/noWayOut: ["solo: its rollout has not finished"]}
 ---
 apiVersion: apps/v1
 kind: ReplicaSet

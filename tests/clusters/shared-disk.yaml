@@ -31,10 +31,10 @@ cases:
     exit: 1
     findings: [single-replica: at-risk]
     document:
-      /findings/0/remedy/text: "drain when a short outage is acceptable. A second replica would need claim disk to be ReadWriteMany"
+      /findings/0/remedy/text: "drain when the outage is acceptable. db gets no second pod, because another replica would share its volume (claim disk)"
       /findings/0/remedy/command: null
   without a volume it helps:
-    {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/findings/2/remedy/command: "kubectl scale deployment/web -n app --replicas=2"}}
+    {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/findings/2/remedy/command: "kubectl cordon n2 && kubectl rollout restart deployment/web -n app && kubectl rollout status deployment/web -n app --timeout=10m"}}
   a second replica of a StatefulSet would begin with an empty one:
     {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/findings/0/remedy/command: null}}
 ---

@@ -14,7 +14,7 @@ cases:
       /nodes/0/state: stuck
       /nodes/0/by: kubectl
       /nodes/0/since: "2026-01-01T00:00:00Z"
-      /nodes/0/ways/0/before/0: kubectl scale deployment/ledger -n app --replicas=2
+      /nodes/0/ways/0/before/0: kubectl rollout restart deployment/ledger -n app
       /nodes/0/ways/0/after/0: kubectl uncordon hangs
       /nodes/1/node: empty
       /nodes/1/state: forgotten

@@ -20,12 +20,12 @@ cases:
       /ways/0/before/2: "kubectl wait deployment/web -n two '--for=jsonpath={.status.readyReplicas}=3' --timeout=10m"
       /ways/0/after: [kubectl uncordon n1, kubectl scale deployment/web -n two --replicas=2]
       /noWayOut: []
-  the only replica gets another one for the time of the drain:
+  the only replica is restarted on another node:
     ask: [n1, --pod-selector, app=api]
     verdict: at-risk
     outcome: finishes
     exit: 1
-    document: {/ways/0/downtime: [], /ways/0/before/1: kubectl scale deployment/api -n one --replicas=2}
+    document: {/ways/0/downtime: [], /ways/0/before/1: kubectl rollout restart deployment/api -n one}
   of two budgets over a pod one selects nothing meanwhile, and the other is counted anew:
     ask: [n1, --pod-selector, app=shop]
     verdict: unsafe

@@ -169,9 +169,7 @@ impl Followed<'_> {
         // Without a question nothing is done that leaves something down.
         let harm = as_now["ways"][0]["verdict"] == "unsafe";
         let command = text(&as_now, "/ways/0/drainCommand");
-        // A StatefulSet may be whole again only after the uncordon, which is not its to do.
-        let sets = strings(&way["after"]).any(|line| line.contains(" wait statefulset/"));
-        let by_hand = by_hand || sets || command.contains("--skip-wait");
+        let by_hand = by_hand || command.contains("--skip-wait");
         if by_hand || !certain || harm || text(way, "/drainCommand").contains("&&") {
             return;
         }
@@ -254,7 +252,8 @@ impl Followed<'_> {
             ("/apis/batch/v1/jobs", ["/spec/suspend", ""]),
             ("/apis/policy/v1/poddisruptionbudgets", ["/spec", "/metadata/annotations"]),
         ] {
-            for object in self.api.list(path).into_iter().filter(|object| !autoscaled(object)) {
+            for mut object in self.api.list(path).into_iter().filter(|object| !autoscaled(object)) {
+                remove_restart_annotation(&mut object);
                 let values = fields.iter().filter(|field| !field.is_empty());
                 let values = values.map(|field| match object.pointer(field) {
                     // These mean the same as nothing.
@@ -299,4 +298,17 @@ fn ready(api: &Api) -> BTreeSet<String> {
 
 fn strings(list: &Value) -> impl Iterator<Item = &str> {
     list.as_array().into_iter().flatten().filter_map(Value::as_str)
+}
+
+/// Removes the timestamp that `kubectl rollout restart` leaves in a pod template. Undoing it would
+/// start another rollout.
+fn remove_restart_annotation(object: &mut Value) {
+    let Some(Value::Object(metadata)) = object.pointer_mut("/spec/template/metadata") else {
+        return;
+    };
+    let Some(Value::Object(annotations)) = metadata.get_mut("annotations") else { return };
+    annotations.remove("kubectl.kubernetes.io/restartedAt");
+    if annotations.is_empty() {
+        metadata.remove("annotations");
+    }
 }

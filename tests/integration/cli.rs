@@ -933,14 +933,16 @@ fn commands(value: &Value, found: &mut BTreeSet<String>) {
 #[test]
 fn every_printed_command_reaches_the_same_cluster() {
     let flags = ["--kubeconfig", "my config", "--context", "prod", "--as", "admin"];
-    let start = "kubectl --kubeconfig 'my config' --context prod --as admin ";
+    let quoted = "--kubeconfig 'my config' --context prod --as admin ";
+    // kubectl accepts the flags of a plugin only after its name.
+    let starts = [format!("kubectl {quoted}"), format!("kubectl gpustack-ha snapshot {quoted}")];
     for file in [KUEUE, SAFE] {
         for complete in [&["--complete"][..], &[]] {
             let mut found = BTreeSet::new();
             commands(&json(&[&["cp-1", "-f", file], complete, &flags].concat()), &mut found);
             assert!(!found.is_empty());
             for command in found {
-                assert!(command.starts_with(start), "{command}");
+                assert!(starts.iter().any(|start| command.starts_with(start)), "{command}");
             }
         }
     }
@@ -949,7 +951,7 @@ fn every_printed_command_reaches_the_same_cluster() {
         .write("widget.yaml", "apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: a}\n");
     for words in [&["a", "-f", &widget][..], &["-l", "a=b", "-f", KUEUE]] {
         let output = preflight(&[words, &flags].concat());
-        assert!(err(&output).contains(&format!("{start}get ")), "{}", err(&output));
+        assert!(err(&output).contains(&format!("kubectl {quoted}get ")), "{}", err(&output));
     }
 }
 

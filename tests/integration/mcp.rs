@@ -76,7 +76,7 @@ fn may_i_drain_cp_1() {
     for part in [
         "UNSAFE: Draining cp-1 hangs",
         "nothing goes down",
-        "\nkubectl scale deployment/kueue-controller-manager -n gpustack-system --replicas=3\n",
+        "\nkubectl scale deployment/kueue-controller-manager -n gpustack-system --replicas=3 &&\n",
         "\nkubectl uncordon cp-1\n",
     ] {
         assert!(text.contains(part), "{part} is not in:\n{text}");

@@ -6,14 +6,16 @@ use crate::kubernetes::workloads::WorkloadKey;
 
 use super::owners;
 
+const FLUX: &str = "Flux";
+
 /// What each program marks its objects with: an annotation, or a label. Argo CD's older mark, the
 /// label `app.kubernetes.io/instance`, is Helm's too, and tells nothing. (argoproj/argo-cd:
 /// `docs/user-guide/resource_tracking.md`; fluxcd/flux2: `docs/` of its kustomize and helm
 /// controllers.)
 const MARKS: [(&str, &str); 3] = [
     ("argocd.argoproj.io/tracking-id", "Argo CD"),
-    ("kustomize.toolkit.fluxcd.io/name", "Flux"),
-    ("helm.toolkit.fluxcd.io/name", "Flux"),
+    ("kustomize.toolkit.fluxcd.io/name", FLUX),
+    ("helm.toolkit.fluxcd.io/name", FLUX),
 ];
 
 fn writer(object: &Meta) -> Option<&'static str> {
@@ -30,4 +32,11 @@ pub fn writes_back(snapshot: &Snapshot, key: &WorkloadKey) -> Option<&'static st
 /// The program that writes a budget back, if one may.
 pub fn writes_budget_back(budget: &PodDisruptionBudget) -> Option<&'static str> {
     writer(&budget.metadata)
+}
+
+/// Returns the field manager with which a manual change of a workload survives reconciliation.
+///
+/// Flux removes fields that kubectl's own managers set. For a restart that means a second rollout.
+pub fn field_manager(snapshot: &Snapshot, key: &WorkloadKey) -> Option<&'static str> {
+    (writes_back(snapshot, key) == Some(FLUX)).then_some("flux-client-side-apply")
 }

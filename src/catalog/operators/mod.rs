@@ -29,7 +29,7 @@ mod work;
 
 pub use budgets::{Guard, of_budget, of_budget_over};
 pub use entry::{EvictionWebhook, Operator, Recreation, Replicas};
-pub use git::{writes_back, writes_budget_back};
+pub use git::{field_manager, writes_back, writes_budget_back};
 pub use pods::{OperatorInfo, of_pod};
 pub use step::{OwningResource, Step};
 

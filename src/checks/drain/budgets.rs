@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use super::{Check, Context, git_reminder, operators};
 use crate::catalog::operators as operators_of;
 use crate::checks::budgets::{self, about, demand, line};
 use crate::checks::{count, graded, listed};
@@ -11,14 +12,13 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::kubernetes::disruption::{self, Counted, Status};
 use crate::kubernetes::eviction::{self, Answer};
-use crate::kubernetes::scheduling::{self, Incoming};
+use crate::kubernetes::scheduling;
 use crate::kubernetes::workloads::{WorkloadKey, replica_set};
+use crate::simulation::extra_pod::{Method, can_add_pod};
 use crate::simulation::ids::{BudgetId, CandidateId};
 use crate::simulation::model::{Budget, Workload};
 use crate::simulation::state::{PodFate, Progress, State, TerminationGrace};
 use crate::simulation::trace::{FinalState, Trace};
-
-use super::{Check, Context, lasting, operators};
 
 pub(super) const CHECKS: &[Check] = &[blocking, overlapping, stale, bypassed];
 
@@ -248,7 +248,7 @@ fn allowed(
         "let PDB {} allow {disruptions} during the drain, and restore it \
             afterwards{}:",
         meta.name,
-        lasting(operators_of::writes_budget_back(budget))
+        git_reminder(operators_of::writes_budget_back(budget))
     ))
     .command(line(
         context.kubectl,
@@ -260,18 +260,6 @@ fn allowed(
             &format!(r#"{{"spec":{{"minAvailable":{keep},"maxUnavailable":null}}}}"#),
         ],
     ))
-}
-
-/// Whether one more replica would run: a volume that all replicas name may be attached to one node
-/// alone.
-fn scales(context: &Context<'_>, key: &WorkloadKey, entry: &Budget<'_>) -> bool {
-    let model = &context.trace.model;
-    let mut templates =
-        entry.candidates.iter().filter_map(|pod| model.controller_of(*pod)?.template);
-    let shares = |template: Incoming<'_>| {
-        template.spec.volumes.iter().any(|volume| volume.persistent_volume_claim.is_some())
-    };
-    matches!(key.kind.as_str(), "Deployment" | "StatefulSet") && !templates.any(shares)
 }
 
 /// What makes the budget allow one.
@@ -322,13 +310,18 @@ fn remedy(
         _ if never && fixed && info.is_some() => {
             info.and_then(|info| operators::one_more(context.kubectl, &info)).unwrap_or_default()
         }
-        Some((key, replicas)) if never && fixed && scales(context, key, entry) => {
+        Some((key, replicas)) if never && fixed && tolerates_extra_pod(context, key, replicas) => {
             let room = if room_for_one_more(context, entry) {
                 ""
             } else {
                 ", and free a node for the new one"
             };
-            context.scaled(key, replicas, &format!("run {replicas} replicas of {}{room}", key.name))
+            super::more_replicas::extra_pod(
+                context,
+                key,
+                replicas,
+                &format!("run {replicas} replicas of {}{room}", key.name),
+            )
         }
         _ if never => allowed(context, index, end, refused),
         _ if cordoned.is_some() => {
@@ -480,4 +473,9 @@ fn bypassed(context: &Context<'_>) -> Vec<Finding> {
         found.push(item);
     }
     found
+}
+
+fn tolerates_extra_pod(context: &Context<'_>, key: &WorkloadKey, replicas: i64) -> bool {
+    let allows = |method| can_add_pod(context.snapshot, key, method).is_ok();
+    allows(Method::Scale) || replicas == 2 && context.by.is_kubectl() && allows(Method::Rollout)
 }

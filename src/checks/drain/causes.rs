@@ -1,6 +1,7 @@
 //! Why a workload loses pods: one function for each code, in the order in which they carry the
 //! severity of its loss.
 
+use crate::catalog::operators::of_object;
 use crate::checks::listed;
 use crate::cluster::kinds::Kind;
 use crate::document::codes::Code;
@@ -110,7 +111,7 @@ fn returning(
         (
             "it tolerates the cordon",
             "it tolerates node.kubernetes.io/unschedulable:NoSchedule",
-            Remedy::new("limit its tolerations to the taints that it needs")
+            Remedy::new(limit_tolerations(context, entry))
                 .values_key(tolerations_key(context, entry)),
         )
     };
@@ -322,4 +323,14 @@ fn never_ready(context: &Context<'_>, index: WorkloadId, entry: &Workload<'_>) -
 fn tolerations_key(context: &Context<'_>, entry: &Workload<'_>) -> Option<String> {
     let id = context.component(&entry.key.kind, &entry.key.namespace, &entry.key.name)?;
     Some(context.install?.home()?.key(id.info().tolerations_key))
+}
+
+/// Advises narrower tolerations, in the custom resource if one owns the Deployment.
+fn limit_tolerations(context: &Context<'_>, entry: &Workload<'_>) -> String {
+    let (snapshot, key) = (context.snapshot, &entry.key);
+    let deployment =
+        snapshot.deployments.find(&key.namespace, &key.name).filter(|_| key.kind == "Deployment");
+    let owner = deployment.and_then(|it| of_object(snapshot, &it.metadata));
+    let place = owner.map(|owner| format!(", in {owner}")).unwrap_or_default();
+    format!("limit its tolerations to the taints that it needs{place}")
 }

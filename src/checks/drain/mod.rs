@@ -35,16 +35,12 @@ pub mod workloads;
 
 use std::time::Duration;
 
-use crate::catalog::operators::writes_back;
-use crate::checks::{at_least, autoscaler};
-use crate::cluster::objects::RELEASE;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Finding, Remedy};
 use crate::document::kubectl::Kubectl;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
-use crate::gpustack::values;
 use crate::kubernetes::readiness::NeverReady;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::ids::CandidateId;
@@ -156,48 +152,6 @@ impl Context<'_> {
             "--delete-emptydir-data",
         ]))
     }
-
-    /// The workload with this many replicas: in the values, where the chart has a key for them, and
-    /// by hand. The text says what that does, without a colon.
-    fn scaled(&self, key: &WorkloadKey, replicas: i64, text: &str) -> Remedy {
-        if let Some(scaler) = autoscaler(self.snapshot, key) {
-            return at_least(self.kubectl, scaler, replicas);
-        }
-        let deployment = self.snapshot.deployments.find(&key.namespace, &key.name);
-        if deployment.is_some_and(|found| found.metadata.annotations.contains_key(RELEASE)) {
-            return Remedy::none(
-                "drain when a short outage is acceptable. OpenShift's cluster version \
-                    operator resets its replicas",
-            );
-        }
-        let values_key = self.component(&key.kind, &key.namespace, &key.name).and_then(|id| {
-            values::replicas(self.install?.home()?, id, u32::try_from(replicas).ok()?)
-        });
-        let text = format!("{text}{}", lasting(writes_back(self.snapshot, key)));
-        let scale = self.kubectl.line([
-            "scale",
-            &key.reference(),
-            "-n",
-            &key.namespace,
-            &format!("--replicas={replicas}"),
-        ]);
-        match replacements::quota_without_room(self, key) {
-            // A replica that a quota refuses is never made.
-            Some((name, raise)) => {
-                Remedy::new(format!("raise quota {name}, which admits no other pod. Then {text}:"))
-                    .command(format!("{raise} && {scale}"))
-                    .values_key(values_key)
-            }
-            None => Remedy::new(format!("{text}:")).command(scale).values_key(values_key),
-        }
-    }
-}
-
-/// What to add to advice that changes an object by hand, where a program undoes that.
-fn lasting(program: Option<&str>) -> String {
-    program.map_or_else(String::new, |program| {
-        format!(". Set that in git, too, or {program} undoes it")
-    })
 }
 
 /// A duration as a person would give it to kubectl.
@@ -222,4 +176,11 @@ fn scalable(key: &WorkloadKey) -> bool {
         key.kind.as_str(),
         "Deployment" | "StatefulSet" | "ReplicaSet" | "ReplicationController"
     )
+}
+
+/// Returns the sentence to append to advice that a GitOps controller would revert.
+fn git_reminder(program: Option<&str>) -> String {
+    program.map_or_else(String::new, |program| {
+        format!(". Set that in git, too, or {program} undoes it")
+    })
 }

@@ -1,14 +1,16 @@
 //! What keeps a workload served whose only pods go, or all at the same time.
 
-use crate::checks::one_at_a_time;
-use crate::cluster::objects::StatefulSet;
-use crate::document::finding::Remedy;
+use super::{Context, git_reminder, operators, replacements, scalable};
+use crate::catalog::operators::{field_manager, writes_back};
+use crate::checks::{at_least, autoscaler, one_at_a_time};
+use crate::cluster::objects::RELEASE;
+use crate::document::action::{Action, Command, Condition};
+use crate::document::finding::{ExtraPod, Remedy};
 use crate::gpustack::serving::{self, Part};
 use crate::gpustack::values;
-use crate::kubernetes::workloads::Owner;
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::extra_pod::{Method, can_add_pod};
 use crate::simulation::model::{Controller, Workload};
-
-use super::{Context, operators, scalable};
 
 /// A claim that all replicas name, and whose volume one node at a time can use.
 fn shared_claim<'a>(context: &Context<'a>, entry: &Workload<'_>) -> Option<&'a str> {
@@ -73,12 +75,6 @@ fn controllers_of<'c>(
         .filter(|controller| model.workloads[controller.workload].key == entry.key)
 }
 
-/// Whether each replica has data of its own.
-fn keeps_data(set: &StatefulSet) -> bool {
-    let mut volumes = set.spec.template.spec.volumes.iter();
-    !set.spec.volume_claim_templates.is_empty() || volumes.any(|volume| volume.empty_dir.is_some())
-}
-
 /// One replica more, on another node.
 pub(super) fn one_more(context: &Context<'_>, entry: &Workload<'_>) -> Remedy {
     let key = &entry.key;
@@ -96,31 +92,80 @@ pub(super) fn one_more(context: &Context<'_>, entry: &Workload<'_>) -> Remedy {
     if !scalable(key) {
         return Remedy::none("drain when a short outage is acceptable");
     }
-    if let Some(claim) = shared_claim(context, entry) {
-        return Remedy::none(format!(
-            "drain when a short outage is acceptable. A second replica would need claim \
-                {claim} to be ReadWriteMany"
-        ));
-    }
-    let own_data = controllers_of(context, entry)
-        .any(|controller| matches!(controller.owner, Owner::StatefulSet(set) if keeps_data(set)));
-    if own_data && entry.wanted.unwrap_or(1) < 2 {
-        return Remedy::none(format!(
-            "drain when a short outage is acceptable. A second replica of {} would start \
-                without data",
-            key.name
-        ));
-    }
     let replicas = entry.wanted.unwrap_or(1) + 1;
-    let part = serving::part(context.snapshot, key);
-    if let Some(values) = part.and_then(Part::replicas_key) {
-        let remedy =
-            context.scaled(key, replicas, &format!("run {replicas} replicas of {}", key.name));
-        return Remedy { values_key: Some(format!("{values}: {replicas}")), ..remedy };
-    }
-    context.scaled(
+    extra_pod(
+        context,
         key,
         replicas,
         &format!("run {replicas} replicas of {} on different nodes", key.name),
     )
+}
+
+/// Advises a pod on another node, by the mildest method that the workload is known to tolerate.
+///
+/// `text` describes the scale-up to `replicas`, without a colon.
+pub(super) fn extra_pod(
+    context: &Context<'_>,
+    key: &WorkloadKey,
+    replicas: i64,
+    text: &str,
+) -> Remedy {
+    let snapshot = context.snapshot;
+    let can_restart = replicas == 2
+        && context.by.is_kubectl()
+        && can_add_pod(snapshot, key, Method::Rollout).is_ok();
+    match can_add_pod(snapshot, key, Method::Scale) {
+        Ok(_) => scale(context, key, replicas, text),
+        Err(_) if can_restart => restart(context, key),
+        Err(blocker) => Remedy::none(format!(
+            "drain when the outage is acceptable. {} gets no second pod, because {blocker}",
+            key.name
+        )),
+    }
+}
+
+fn restart(context: &Context<'_>, key: &WorkloadKey) -> Remedy {
+    let actions = [
+        Action::Cordon(context.drained().into_iter().map(str::to_owned).collect()),
+        Action::Restart {
+            targets: key.into(),
+            field_manager: field_manager(context.snapshot, key),
+        },
+        Action::Wait { targets: key.into(), condition: Condition::RolledOut },
+    ];
+    let lines = actions.map(|action| Command::new(context.kubectl, action).to_string());
+    let remedy = Remedy::new(format!("restart {} on another node:", key.name));
+    Remedy { extra_pod: Some(ExtraPod::Restart(key.clone())), ..remedy.command(lines.join(" && ")) }
+}
+
+/// Advises a replica count, through whatever owns the number.
+fn scale(context: &Context<'_>, key: &WorkloadKey, replicas: i64, text: &str) -> Remedy {
+    let snapshot = context.snapshot;
+    if let Some(scaler) = autoscaler(snapshot, key) {
+        return at_least(context.kubectl, scaler, replicas);
+    }
+    let deployment = snapshot.deployments.find(&key.namespace, &key.name);
+    if deployment.is_some_and(|found| found.metadata.annotations.contains_key(RELEASE)) {
+        return Remedy::none(
+            "drain when a short outage is acceptable. OpenShift's cluster version operator resets its replicas",
+        );
+    }
+    let component_key = context.component(&key.kind, &key.namespace, &key.name).and_then(|id| {
+        values::replicas(context.install?.home()?, id, u32::try_from(replicas).ok()?)
+    });
+    let part_key = serving::part(snapshot, key).and_then(Part::replicas_key);
+    let values_key = component_key.or(part_key.map(|path| format!("{path}: {replicas}")));
+    let text = format!("{text}{}", git_reminder(writes_back(snapshot, key)));
+    let scale = Command::new(context.kubectl, Action::Scale { targets: key.into(), replicas });
+    let remedy = match replacements::quota_without_room(context, key) {
+        Some((name, raise)) => {
+            Remedy::new(format!("raise quota {name}, which admits no other pod. Then {text}:"))
+                .command(format!("{raise} && {scale}"))
+        }
+        None => Remedy::new(format!("{text}:")).command(scale.to_string()),
+    };
+    Remedy {
+        extra_pod: Some(ExtraPod::Scale(key.clone(), replicas)),
+        ..remedy.values_key(values_key)
+    }
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::catalog::data_directories::{EmptyDirs, empty_dirs};
 use crate::catalog::operators::{self, OperatorInfo, Recreation};
 use crate::checks::{finding, graded, listed, object};
 use crate::document::codes::Code;
@@ -172,6 +173,22 @@ fn local_data(context: &Context<'_>) -> Vec<Finding> {
                 .filter(|volume| volume.empty_dir.is_some())
                 .map(|volume| volume.name.clone())
                 .collect();
+            if let EmptyDirs::Data { volume, path } = empty_dirs(&candidates[0].pod.spec) {
+                let message = format!("the data of {} in {path} is deleted", listed(&pods));
+                return finding(
+                    Code::LocalData,
+                    Severity::AtRisk,
+                    Certainty::Certain,
+                    key,
+                    message,
+                )
+                .on(trace.model.node_of(candidates[0]))
+                .fact(format!("volume {volume} is an emptyDir"))
+                .so("its replacement starts with an empty data directory")
+                .fix(Remedy::none(format!(
+                    "back up {path} if you need the data, or move it to a PersistentVolumeClaim"
+                )));
+            }
             finding(
                 Code::LocalData,
                 Severity::Info,

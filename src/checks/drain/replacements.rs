@@ -210,8 +210,12 @@ pub(super) fn not_created(
     );
     let for_good = back != Back::All;
     let repaired = refused.iter().find_map(|(end, _, controller)| {
-        Unanswered::new(trace, end, &trace.model.controllers[*controller].start.creation)
+        let unanswered =
+            Unanswered::new(trace, end, &trace.model.controllers[*controller].start.creation);
+        // A webhook that only the drain takes down needs no repair.
+        unanswered
             .repair(context)
+            .or_else(|| (!unanswered.hooks.is_empty()).then(|| unanswered.keep()))
     });
     let reasons = not_created_reasons(trace, index);
     let cause = reasons.first().map(|why| format!(". {}", capital(why))).unwrap_or_default();

@@ -276,8 +276,7 @@ fn more_replicas(context: &Context<'_>, backend: BackendId) -> Remedy {
     };
     let replicas = (workload.wanted.unwrap_or(1) + 1).max(2);
     let text = format!("run a replica of {} on another node before the drain", workload.key.name);
-    context
-        .scaled(&workload.key, replicas, &text)
+    super::more_replicas::extra_pod(context, &workload.key, replicas, &text)
         .instead(format!("get a replica of {} Ready on another node", workload.key.name))
 }
 

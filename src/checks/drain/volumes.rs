@@ -268,7 +268,8 @@ fn directories(context: &Context<'_>) -> Vec<Finding> {
     let mut found: BTreeMap<WorkloadId, Finding> = BTreeMap::new();
     for (index, candidate) in model.candidates.with_ids() {
         let pod = candidate.pod;
-        let Some((path, workload)) = host_paths::data_directory(pod).zip(candidate.workload) else {
+        let Some((path, workload)) = host_paths::data_directory(&pod.spec).zip(candidate.workload)
+        else {
             continue;
         };
         if moves(context, index) == Outcomes::Never {

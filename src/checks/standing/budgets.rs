@@ -18,6 +18,7 @@ use crate::gpustack::values;
 use crate::kubernetes::allowance::{self, Ever, Guarded, Review};
 use crate::kubernetes::disruption::Status;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::extra_pod::{Method, can_add_pod};
 
 use super::facts::{Facts, Workload};
 use super::{about, gap, remedy};
@@ -383,7 +384,7 @@ fn allow_one(facts: &Facts<'_>, review: &Review<'_>) -> Remedy {
     let spec = &review.budget.spec;
     if let (None, Some(IntOrPercent::Int(wanted)), [Guarded { key: Some(key), autoscaler, .. }]) =
         (&spec.max_unavailable, &spec.min_available, review.guarded.as_slice())
-        && matches!(key.kind.as_str(), "Deployment" | "StatefulSet")
+        && can_add_pod(facts.snapshot, key, Method::Scale).is_ok()
     {
         let replicas = wanted.saturating_add(1);
         if let Some(scaler) = autoscaler {
@@ -428,8 +429,8 @@ fn allow_by_number(facts: &Facts<'_>, review: &Review<'_>) -> Remedy {
     let has_scale = |key: &WorkloadKey| key.kind != "Job" && key.kind != "DaemonSet";
     let bare = !review.guarded.iter().any(|guarded| guarded.key.as_ref().is_some_and(has_scale));
     let (text, patch) = if bare {
-        // A share of pods without a scale is none.
-        let keep = (count(review.pods().count()) - 1).max(0);
+        // A percentage or `maxUnavailable` needs an owner with a scale subresource.
+        let keep = largest_useful_min_available(review);
         (
             "set minAvailable to a number that allows one eviction:",
             format!(r#"{{"spec":{{"maxUnavailable":null,"minAvailable":{keep}}}}}"#),
@@ -451,7 +452,7 @@ fn patch_line(facts: &Facts<'_>, review: &Review<'_>, patch: &str) -> String {
 pub fn uncomputable(facts: &Facts<'_>) -> Vec<Finding> {
     checked(facts, |review| {
         let Ever::Uncomputable(why) = &review.ever else { return None };
-        let keep = (count(review.pods().count()) - 1).max(0);
+        let keep = largest_useful_min_available(review);
         Some(of_release(
             review,
             budgets::uncomputable(facts.kubectl, review.budget, UNSAFE, why, keep),
@@ -513,4 +514,10 @@ pub fn against_autoscaler(facts: &Facts<'_>) -> Vec<Finding> {
 /// Whether the pod is counted as healthy by budgets.
 pub fn healthy(pod: &Pod) -> bool {
     pod.ready() && !pod.metadata.terminating()
+}
+
+/// Returns the highest `minAvailable` that allows an eviction. Finished pods are never healthy, so
+/// they do not count.
+fn largest_useful_min_available(review: &Review<'_>) -> i64 {
+    (count(review.pods().filter(|pod| !pod.finished()).count()) - 1).max(0)
 }

@@ -6,6 +6,7 @@ use crate::document::finding::{Finding, Remedy};
 use crate::document::placement::ReplicaState;
 use crate::gpustack::components::{COMPONENT, ComponentId, Loss, PART_OF};
 use crate::gpustack::values;
+use crate::simulation::extra_pod::{Method, can_add_pod};
 
 use super::facts::{Facts, Workload};
 use super::{about, at_risk, gap, remedy, scale, spread};
@@ -180,15 +181,26 @@ pub(super) fn standbys(facts: &Facts<'_>, workload: &Workload<'_>) -> (Remedy, V
     let binds = info.as_ref().is_some_and(|info| info.health_port_key.is_some());
     // Two that bind one port must not be made before something keeps them apart.
     let collide = binds && !spread::enforced(facts.snapshot, workload);
-    // The chart has its replicas elect a leader once there are two.
-    let leaderless = workload.id == Some(ComponentId::NfdMaster) && workload.elections.is_empty();
+    // Where `kubectl scale` is not enough, as for the NFD master, only the Helm value is advised.
+    let can_scale = can_add_pod(facts.snapshot, &workload.key, Method::Scale).is_ok();
     let apart = if binds { ", on different nodes because of their host port" } else { "" };
     let run = |replicas: u32| {
         let key = workload.values_key(facts, |home, id, deployment| {
             values::standbys(home, id, deployment, replicas, nodes)
         });
-        let command = (!collide && !leaderless).then(|| scale(facts, workload, replicas));
-        remedy(format!("run {replicas} replicas of {}{apart}:", workload.key.name), command, key)
+        let command = (!collide && can_scale).then(|| scale(facts, workload, replicas));
+        let end = if command.is_some() || key.is_some() {
+            ":"
+        } else if can_scale {
+            ""
+        } else {
+            ", if it supports that"
+        };
+        remedy(
+            format!("run {replicas} replicas of {}{apart}{end}", workload.key.name),
+            command,
+            key,
+        )
     };
     let none = remedy("add a node that can run a second replica: none has room for it", None, None);
     let fewer = three.then(|| run(2));

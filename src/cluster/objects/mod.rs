@@ -73,6 +73,7 @@ pooled!(
     Vec<Toleration>: shrink_to_fit,
     Vec<TopologySpreadConstraint>: shrink_to_fit,
     Vec<Volume>: shrink_to_fit,
+    Vec<VolumeMount>: shrink_to_fit,
     WrittenStatus,
 );
 

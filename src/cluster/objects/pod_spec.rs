@@ -6,7 +6,8 @@ use crate::cluster::shared::Shared;
 
 use super::slim::slim;
 use super::{
-    Affinity, PortRef, ResourceList, StringMap, Toleration, TopologySpreadConstraint, Volumes,
+    Affinity, PortRef, ResourceList, StringMap, Toleration, TopologySpreadConstraint, VolumeMounts,
+    Volumes,
 };
 
 slim! {
@@ -127,6 +128,7 @@ slim! {
         liveness_probe: Shared<Option<Probe>>,
         readiness_probe: Shared<Option<Probe>>,
         startup_probe: Shared<Option<Probe>>,
+        volume_mounts: VolumeMounts,
     }
 
     /// What an exit of a container does.

@@ -104,6 +104,13 @@ slim! {
     struct ClaimSource {
         claim_name: String,
     }
+
+    /// The path at which a container sees a volume.
+    struct VolumeMount {
+        /// Name of the volume.
+        name: String,
+        mount_path: String,
+    }
 }
 
 /// Volumes of a kind that a rule reads. The others go by a name that differs from pod to pod.
@@ -158,5 +165,27 @@ impl<'de> Deserialize<'de> for Volumes {
         }
 
         deserializer.deserialize_seq(Read).map(|volumes| Self(volumes.into()))
+    }
+}
+
+/// The mounts of a container, without the service account token. The token's volume has a random
+/// name, which would keep the pods of a workload from sharing one spec in memory.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
+#[serde(transparent)]
+pub struct VolumeMounts(Shared<Vec<VolumeMount>>);
+
+impl std::ops::Deref for VolumeMounts {
+    type Target = [VolumeMount];
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
+
+impl<'de> Deserialize<'de> for VolumeMounts {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let mut mounts = Vec::<VolumeMount>::deserialize(deserializer)?;
+        mounts.retain(|mount| mount.mount_path != "/var/run/secrets/kubernetes.io/serviceaccount");
+        Ok(Self(mounts.into()))
     }
 }

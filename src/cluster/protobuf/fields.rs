@@ -103,6 +103,7 @@ messages! {
         4 "args": List(&Text),
         6 "ports": List(&Object(&PORT)),
         8 "resources": Object(&RESOURCES),
+        9 "volumeMounts": List(&Object(&VOLUME_MOUNT)),
         10 "livenessProbe": Object(&PROBE),
         11 "readinessProbe": Object(&PROBE),
         14 "imagePullPolicy": Text,
@@ -110,6 +111,10 @@ messages! {
         22 "startupProbe": Object(&PROBE),
         24 "restartPolicy": TextOrNone,
         25 "restartPolicyRules": List(&Object(&RESTART_RULE)),
+    }
+    VOLUME_MOUNT = VolumeMount {
+        1 "name": Text,
+        3 "mountPath": Text,
     }
     RESTART_RULE = ContainerRestartRule {
         1 "action": Text,

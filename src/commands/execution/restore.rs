@@ -377,7 +377,7 @@ mod tests {
         let output = Command::new(std::env::current_exe().unwrap())
             .args([
                 "--exact",
-                "operations::restore::tests::a_panic_leaves_no_cordon",
+                "commands::execution::restore::tests::a_panic_leaves_no_cordon",
                 "--nocapture",
             ])
             .env(PANICS_IN, folder.path())

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::catalog::drainers::Pods;
 use crate::checks::drain::preflight::{self, Request};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::action::{Action, Command};
 use crate::document::codes::Code;
 use crate::document::downtime::{Downtime, Fate};
 use crate::document::finding::Certainty;
@@ -53,7 +54,7 @@ pub(super) fn add(run: &mut DrainerRun, snapshot: &Snapshot, found: &Found<'_>, 
     }
     extended(&mut downtime, best.costs);
     if best.before.is_empty() {
-        remediation::retract(&mut run.findings, snapshot);
+        remediation::retract(&mut run.findings);
         return;
     }
     let (drain, command) = (&best.run.drain, format!("# {}", asked.drainer.title));
@@ -70,8 +71,8 @@ pub(super) fn add(run: &mut DrainerRun, snapshot: &Snapshot, found: &Found<'_>, 
 #[derive(Clone)]
 struct Tried {
     steps: Vec<String>,
-    before: Vec<String>,
-    after: Vec<String>,
+    before: Vec<Command>,
+    after: Vec<Command>,
     /// What the commands themselves take down or give up, which the run no longer shows.
     costs: Vec<Downtime>,
     /// The workloads of pods that the drainer would have waited for.
@@ -131,7 +132,7 @@ impl Tried {
             let mut request = alone(node, asked);
             request.flags.disable_eviction = asked.drainer.pods == Pods::Killed;
             let mut drain = preflight::assess(&better.cluster, found, &request);
-            remediation::add(&mut drain, &better.cluster, found, &request);
+            remediation::add_for_run(&mut drain, &better.cluster, found, &request);
             extended(&mut reasons, drain.no_way_out);
             let way = drain.ways.into_iter().next().map(|way| by_the_drainer(way, &request));
             if way.is_some_and(|way| better.change(way).is_err()) {
@@ -179,6 +180,7 @@ impl Tried {
         let quorums = way.downtime.into_iter().filter(|down| down.fate == Fate::MayLoseQuorum);
         extended(&mut self.costs, quorums.collect());
         let before = extended(&mut self.before, way.before);
+        let before = Vec::from_iter(before.iter().map(Command::to_string));
         // What was changed last is put back first.
         let mut after = way.after;
         extended(&mut after, std::mem::take(&mut self.after));
@@ -234,7 +236,7 @@ fn way_past(node: &str, snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_
     if drain.outcome == DrainOutcome::Finishes && drain.certainty == Certainty::Certain {
         return Past::Free;
     }
-    remediation::add(&mut alone, snapshot, found, &request);
+    remediation::add_for_run(&mut alone, snapshot, found, &request);
     let awaited = without_awaited(snapshot, found, &request, &alone);
     let way = alone.ways.into_iter().next().map(|way| by_the_drainer(way, &request));
     let pods = alone.findings.into_iter().filter(|finding| finding.code == Code::PodAwaited);
@@ -260,10 +262,9 @@ fn alone(node: &str, asked: &Asked<'_>) -> Request {
 
 /// The drainer cordons and drains the node itself.
 fn by_the_drainer(mut way: Way, request: &Request) -> Way {
-    let own = ["cordon", "uncordon"].map(|verb| request.kubectl.line([verb, &request.nodes[0]]));
-    let drain = request.kubectl.line(["drain"]);
-    way.before.retain(|line| !own.contains(line) && !line.starts_with(&drain));
-    way.after.retain(|line| !own.contains(line));
+    let own = [Action::Cordon(request.nodes.clone()), Action::Uncordon(request.nodes.clone())];
+    way.before.retain(|it| !own.contains(&it.action) && !matches!(it.action, Action::Drain(_)));
+    way.after.retain(|it| !own.contains(&it.action));
     way.steps.pop();
     way
 }

@@ -12,6 +12,7 @@ use crate::catalog::operators;
 use crate::checks::drain::one_by_one;
 use crate::checks::drain::preflight::{self, Request, Wanted};
 use crate::cluster::objects::PodDisruptionBudget;
+use crate::document::codes::Code;
 use crate::document::preflight::{Action, DrainPreflight, EvictionRow};
 use crate::gpustack::install::Found;
 use crate::gpustack::models;
@@ -24,7 +25,7 @@ use super::altered::Clusters;
 use super::change::{Change, Name, with, without};
 use super::last;
 use super::problem::{self, Problem, Problems};
-use super::{quorum, replicas, tolerations};
+use super::{quorum, replicas, restart, tolerations};
 
 /// So much work at most, as the pods of all clusters that are judged: some hundred drains of a cluster
 /// with 4,000 pods. An answer must not wait for longer, and may not hang on how fast a machine is.
@@ -78,6 +79,11 @@ pub struct Search<'a> {
     judged: BTreeMap<(bool, Vec<Change>), Option<Rc<Judged>>>,
     /// Changes that are impossible, and why.
     pub impossible: BTreeMap<Change, String>,
+    /// Whether a restart is a candidate. It is none before a run over a whole pool, which would
+    /// evict the moved pod from its next node.
+    pub may_restart: bool,
+    /// Workloads whose outage is `info` or accepted, and so justifies no change.
+    tolerated: BTreeSet<WorkloadKey>,
     quick: bool,
     large: bool,
     work: usize,
@@ -95,6 +101,8 @@ impl<'a> Search<'a> {
             found,
             judged: BTreeMap::new(),
             impossible: BTreeMap::new(),
+            may_restart: true,
+            tolerated: BTreeSet::new(),
             quick: false,
             work: 0,
         }
@@ -109,6 +117,10 @@ impl<'a> Search<'a> {
             budgets: self.clusters.base.budgets.seen().to_vec(),
             ready: Vec::new(),
         };
+        // A restart would end the very work for which a drainer waits.
+        self.may_restart &=
+            document.findings.iter().all(|finding| finding.code != Code::PodAwaited);
+        self.tolerated = problem::tolerated_outages(document);
         self.judged.insert((false, Vec::new()), Some(Rc::new(judged)));
     }
 
@@ -174,7 +186,9 @@ impl<'a> Search<'a> {
 
     fn solves_singly(&self, problem: &Problem, goal: Goal) -> bool {
         match problem {
-            Problem::Down(..) => goal == Goal::NothingDown && !self.large,
+            Problem::Down(workload, _) => {
+                goal == Goal::NothingDown && !self.large && !self.tolerated.contains(workload)
+            }
             Problem::Returns(_) => goal == Goal::NothingDown,
             _ => true,
         }
@@ -236,7 +250,8 @@ impl<'a> Search<'a> {
                 return Vec::from_iter(tolerates.map(|_| Change::KeepOff(workload.clone())));
             }
             Problem::Down(workload, _) => {
-                vec![Change::Scale(workload.clone(), 1), Change::Scale(workload.clone(), 2)]
+                let scale = [1, 2].map(|more| Change::Scale(workload.clone(), more));
+                self.restart(workload).into_iter().chain(scale).collect()
             }
             Problem::Stays { namespace, workload: Some(workload), .. }
                 if workload.kind == "Job" =>
@@ -253,6 +268,14 @@ impl<'a> Search<'a> {
             options.extend(last::needed_to_go(self.clusters.base, &now.document).map(Change::Last));
         }
         options
+    }
+
+    /// Returns a restart of the workload, if that is a candidate.
+    fn restart(&self, workload: &WorkloadKey) -> Option<Change> {
+        // Without a cordon of all nodes first, the new pod may start on one that is drained next.
+        let possible = self.may_restart && !self.request.in_turn();
+        (possible && restart::applies(self.clusters.base, workload))
+            .then(|| Change::Restart(workload.clone()))
     }
 
     /// The changes that leave more nodes to the replacements.
@@ -283,6 +306,7 @@ impl<'a> Search<'a> {
         }
         let mut options = Vec::new();
         if let Some(workload) = workload {
+            options.extend(self.restart(workload));
             options.push(Change::Scale(workload.clone(), 1));
             let over = now.budgets.iter().filter(|budget| {
                 *budget.metadata.namespace == *namespace && budgets.contains(&budget.metadata.name)
@@ -364,9 +388,16 @@ impl<'a> Search<'a> {
 
     /// Whether a workload could run more replicas if a node had room for them.
     pub fn possible_with_room(&self, change: &Change) -> bool {
-        let Change::Scale(workload, more) = change else { return false };
-        let mut cluster = self.clusters.base.clone();
-        replicas::scale(&mut cluster, &self.clusters.before, workload, *more).is_ok()
+        let Clusters { base, before, request } = &self.clusters;
+        match change {
+            Change::Scale(workload, more) => {
+                replicas::scale(&mut Snapshot::clone(base), before, workload, *more).is_ok()
+            }
+            Change::Restart(workload) => {
+                restart::surge_pod(base, before, workload, &request.nodes).is_ok()
+            }
+            _ => false,
+        }
     }
 
     /// The same where the scheduler puts new pods elsewhere.
@@ -410,9 +441,7 @@ impl<'a> Search<'a> {
             false => preflight::judge(&before, self.found, &request, wanted).0,
         };
         let mut problems = problem::of(&document, before.snapshot(), &request);
-        let back = |(set, more)| problem::of_scaling_back(&document, set, more);
-        let sets = changes.iter().filter_map(Change::scaled_set);
-        problems.downtime.extend(sets.filter_map(back));
+
         problems.downtime.extend(quorum::at_risk(&document, self.clusters.base, &request, changes));
         let first_drain = first.map(|(more, command)| {
             problems.add(more);

@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use typed_arena::Arena;
 
+use super::{Goal, RETRIES, Search, score};
 use crate::document::downtime::Length;
-use crate::remediation::change::{Change, with, without};
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::remediation::change::{Change, with};
 use crate::remediation::crowds_out;
 use crate::remediation::problem::Outage;
-
-use super::{Goal, RETRIES, Search, score};
 
 impl Search<'_> {
     /// Scales up all workloads that go down, alone or after a change that makes room for them.
@@ -30,15 +30,20 @@ impl Search<'_> {
 
     /// One that may not run another replica is down for a moment however much room there is.
     fn room_may_help(&self, (workload, length): &Outage) -> bool {
-        *length > Length::UntilReplaced
-            || self.possible_with_room(&Change::Scale(workload.clone(), 1))
+        *length > Length::UntilReplaced || self.possible_with_room(&self.extra_pod(workload, &[]))
+    }
+
+    /// Returns the mildest change that gives the workload a pod on another node.
+    fn extra_pod(&self, workload: &WorkloadKey, changes: &[Change]) -> Change {
+        let restart = self.restart(workload).filter(|_| !changes.contains(&Change::OneByOne));
+        restart.unwrap_or_else(|| Change::Scale(workload.clone(), 1))
     }
 
     /// The changes with another replica of each workload that this keeps up.
     fn scaled_up(&mut self, changes: Vec<Change>) -> Vec<Change> {
         let before = self.outages(&changes);
-        let scale = |(workload, _): &Outage| Change::Scale(workload.clone(), 1);
-        let mut more: Vec<Change> = before.iter().map(scale).collect();
+        let open = before.iter().filter(|(workload, _)| !self.tolerated.contains(workload));
+        let mut more = Vec::from_iter(open.map(|(workload, _)| self.extra_pod(workload, &changes)));
         more.retain(|new| !changes.iter().any(|known| new.replaces(known)));
         let all = |more: &[Change]| {
             more.iter().cloned().fold(changes.clone(), |all, one| with(&all, one))
@@ -53,8 +58,8 @@ impl Search<'_> {
             |count: &usize| *count == 0 || !self.does_harm(&changes, &all(&more[..*count]));
         let count = [more.len(), more.len() / 3].into_iter().find(harmless);
         more.truncate(count.unwrap_or(0));
-        for outage in self.outages(&all(&more)).intersection(&before) {
-            more = without(&more, &scale(outage));
+        for (workload, _) in self.outages(&all(&more)).intersection(&before) {
+            more.retain(|change| change.adds_pod_to() != Some(workload));
         }
         self.better(changes.clone(), all(&more))
     }

@@ -210,33 +210,6 @@ fn rejects_what_cannot_be_simulated() {
     }
 }
 
-#[test]
-fn a_stateful_set_that_waits_for_a_pod_creates_no_other() {
-    let pod = |ordinal: i64, ready: &str| {
-        format!(
-            "---\n{{apiVersion: v1, kind: Pod, metadata: {{name: db-{ordinal}, namespace: app, \
-                ownerReferences: [{{apiVersion: apps/v1, kind: StatefulSet, name: db, controller: \
-                true}}]}}, spec: {{nodeName: n1}}, status: {{phase: Running, conditions: [{{type: \
-                Ready, status: '{ready}'}}]}}}}\n"
-        )
-    };
-    let set = "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db, namespace: app}, spec: \
-        {replicas: 2}}\n";
-    let scaled = |ready: &str| {
-        let mut cluster = snapshot(&[set, &pod(0, ready), &pod(1, "True")].concat());
-        let arena = typed_arena::Arena::new();
-        let before = crate::simulation::before::Before::new(arena.alloc(cluster.clone()));
-        let key = crate::kubernetes::workloads::WorkloadKey {
-            kind: "StatefulSet".to_owned(),
-            namespace: "app".to_owned(),
-            name: "db".to_owned(),
-        };
-        crate::remediation::replicas::scale(&mut cluster, &before, &key, 1).map(|pods| pods.len())
-    };
-    assert_eq!(scaled("True"), Ok(1));
-    assert!(scaled("False").unwrap_err().contains("in order"));
-}
-
 /// Returns a command that patches the pod spec in the template of web.
 fn patch_pod_spec(spec: &str) -> String {
     format!("kubectl patch deploy web -n app -p '{{spec: {{template: {{spec: {spec}}}}}}}'")

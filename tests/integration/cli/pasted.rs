@@ -72,3 +72,37 @@ fn a_pasted_drain_does_not_run_after_its_dry_run_has_failed() {
     assert_eq!(run_failing(block, "*--dry-run*").1.lines().count(), 1, "{block}");
     assert_eq!(run_failing(block, "nothing").1.lines().count(), 2, "{block}");
 }
+
+#[test]
+fn a_pasted_block_stops_at_the_first_command_that_fails() {
+    let page = out(&preflight(&["cp-1", "--complete", "-f", "examples/two-kueue-replicas.yaml"]));
+    let block = page.split("\n\n").find(|block| block.starts_with("kubectl cordon")).unwrap();
+    for (failing, commands_run) in [("cordon*", 1), ("scale*", 2), ("wait*", 3), ("nothing", 4)] {
+        assert_eq!(run_failing(block, failing).1.lines().count(), commands_run, "{block}");
+    }
+}
+
+#[test]
+fn a_script_undoes_a_restart_only_if_its_rollout_fails() {
+    const CLUSTER: &str = "
+{apiVersion: v1, kind: Node, metadata: {name: n1}, status: {allocatable: {pods: 9}, conditions: [{type: Ready, status: 'True'}]}}
+---
+{apiVersion: v1, kind: Node, metadata: {name: n2}, status: {allocatable: {pods: 9}, conditions: [{type: Ready, status: 'True'}]}}
+---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: app}, spec: {replicas: 1}}
+---
+{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: web-1, namespace: app, ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: web, controller: true}]}, spec: {replicas: 1}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: web-1-0, namespace: app, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-1, controller: true}]}, spec: {nodeName: n1}, status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}}";
+    let folder = TempDir::new().unwrap();
+    let file = folder.path().join("cluster.yaml");
+    fs::write(&file, CLUSTER).unwrap();
+    let script = out(&preflight(&["n1", "--complete", "-o", "sh", "-f", file.to_str().unwrap()]));
+    let (succeeds, said) = run_failing(&script, "'rollout status'*");
+    assert!(!succeeds && said.contains("rollout undo deployment/web"), "{script}");
+    assert!(said.contains("uncordon n1") && !said.contains("drain n1"), "{said}");
+    for failing in ["'rollout restart'*", "drain*"] {
+        let (succeeds, said) = run_failing(&script, failing);
+        assert!(!succeeds && !said.contains("rollout undo"), "{said}");
+    }
+}

@@ -1,16 +1,16 @@
-# A StatefulSet gives up its highest ordinal: the one that ran during the drain, while the first is still Pending.
+# Nothing in a StatefulSet shows whether its application tolerates another member.
 nodes: [n1, n2]
 namespaces: [db]
 cases:
-  it is scaled back once all of its replicas are Ready:
+  a StatefulSet gets no extra pod, even without data:
     ask: [n1]
     verdict: at-risk
     outcome: finishes
     exit: 1
     findings: [single-replica: at-risk]
     document:
-      /ways/0/after/1: "kubectl wait statefulset/store -n db '--for=jsonpath={.status.readyReplicas}=2' --timeout=10m"
-      /ways/0/after/2: kubectl scale statefulset/store -n db --replicas=1
+      /ways/0/before: []
+      /noWayOut: ["store: it is a StatefulSet, whose application may not tolerate another member"]
 ---
 apiVersion: apps/v1
 kind: StatefulSet

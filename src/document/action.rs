@@ -1,0 +1,202 @@
+//! Typed steps of a plan. Code that inspects, filters or executes advice matches on [`Action`];
+//! a command line exists only as the output of [`Command`].
+
+use std::fmt;
+
+use serde::{Serialize, Serializer};
+use serde_json::Value;
+
+use crate::document::kubectl::Kubectl;
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::text::harmless;
+
+/// Timeout of every wait, so that a pasted block ends even if a pod never becomes Ready.
+const WAIT_TIMEOUT: &str = "--timeout=10m";
+
+/// One step of a plan.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Action {
+    Cordon(Vec<String>),
+    Uncordon(Vec<String>),
+    /// `kubectl rollout restart`.
+    Restart {
+        targets: Targets,
+        field_manager: Option<&'static str>,
+    },
+    /// `kubectl rollout undo`.
+    UndoRollout(Targets),
+    Scale {
+        targets: Targets,
+        replicas: i64,
+    },
+    /// A JSON merge patch.
+    Patch {
+        object: Object,
+        patch: Value,
+    },
+    /// Sets an annotation, or removes it if `value` is `None`.
+    Annotate {
+        object: Object,
+        key: &'static str,
+        value: Option<&'static str>,
+    },
+    Wait {
+        targets: Targets,
+        condition: Condition,
+    },
+    /// A drain that comes before the plan's own, or a dry run of it, as a command line.
+    Drain(String),
+    /// A command from the catalog of operators. The first word is the program.
+    Run(Vec<String>),
+    /// The command line of a finding's remedy.
+    Shell(String),
+    /// A step that has no command. It is printed as a shell comment.
+    Manual(String),
+}
+
+/// Workloads of one namespace that a single kubectl command addresses.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Targets {
+    pub namespace: String,
+    /// `kind/name` of each workload.
+    pub references: Vec<String>,
+}
+
+/// A namespaced object, with its kind as kubectl abbreviates it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Object {
+    pub resource: &'static str,
+    pub namespace: String,
+    pub name: String,
+}
+
+/// The condition that ends an [`Action::Wait`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Condition {
+    /// Exactly this many pods are Ready. `Available` would not do, because a Deployment can be
+    /// available before its new pod is.
+    ReadyReplicas(i64),
+    AnyReady,
+    RolledOut,
+}
+
+impl From<&WorkloadKey> for Targets {
+    fn from(workload: &WorkloadKey) -> Self {
+        Self { namespace: workload.namespace.clone(), references: vec![workload.reference()] }
+    }
+}
+
+impl Targets {
+    fn argv(&self, verb: &[&str], flags: &[&str]) -> Vec<String> {
+        let references = self.references.iter().map(String::as_str);
+        let words = verb.iter().copied().chain(references).chain(["-n", &self.namespace]);
+        words.chain(flags.iter().copied()).map(str::to_owned).collect()
+    }
+}
+
+impl Object {
+    fn argv(&self, verb: &str, rest: &[&str]) -> Vec<String> {
+        let words = [verb, self.resource, &self.name, "-n", &self.namespace];
+        words.iter().chain(rest).map(|word| (*word).to_owned()).collect()
+    }
+}
+
+impl Action {
+    /// Returns kubectl's arguments without the connection flags, or `None` if the action is not a
+    /// single call of kubectl that `drain` may run.
+    pub fn argv(&self) -> Option<Vec<String>> {
+        Some(match self {
+            Self::Cordon(nodes) => [&["cordon".to_owned()], nodes.as_slice()].concat(),
+            Self::Uncordon(nodes) => [&["uncordon".to_owned()], nodes.as_slice()].concat(),
+            Self::Restart { targets, field_manager } => {
+                let mut argv = targets.argv(&["rollout", "restart"], &[]);
+                argv.extend(field_manager.map(|manager| format!("--field-manager={manager}")));
+                argv
+            }
+            Self::UndoRollout(targets) => targets.argv(&["rollout", "undo"], &[]),
+            Self::Scale { targets, replicas } => {
+                targets.argv(&["scale"], &[&format!("--replicas={replicas}")])
+            }
+            Self::Patch { object, patch } => {
+                object.argv("patch", &["--type=merge", "-p", &patch.to_string()])
+            }
+            Self::Annotate { object, key, value: Some(value) } => {
+                object.argv("annotate", &[&format!("{key}={value}")])
+            }
+            Self::Annotate { object, key, value: None } => {
+                object.argv("annotate", &[&format!("{key}-")])
+            }
+            Self::Wait { targets, condition: Condition::ReadyReplicas(replicas) } => {
+                let until = format!("--for=jsonpath={{.status.readyReplicas}}={replicas}");
+                targets.argv(&["wait"], &[&until, WAIT_TIMEOUT])
+            }
+            // The API server omits the field while it is zero.
+            Self::Wait { targets, condition: Condition::AnyReady } => {
+                targets.argv(&["wait"], &["--for=jsonpath={.status.readyReplicas}", WAIT_TIMEOUT])
+            }
+            Self::Wait { targets, condition: Condition::RolledOut } => {
+                targets.argv(&["rollout", "status"], &[WAIT_TIMEOUT])
+            }
+            Self::Drain(_) | Self::Run(_) | Self::Shell(_) | Self::Manual(_) => return None,
+        })
+    }
+
+    /// Returns the action that cleans up after this one has failed.
+    ///
+    /// A rollout is undone only here, and not with the rest of a plan: before the rollout has
+    /// started, `kubectl rollout undo` would go back to the application's previous release.
+    pub fn on_failure(&self) -> Option<Self> {
+        match self {
+            Self::Wait { targets, condition: Condition::RolledOut } => {
+                Some(Self::UndoRollout(targets.clone()))
+            }
+            _ => None,
+        }
+    }
+}
+
+/// An action together with the cluster that it addresses. It is serialized as its command line.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Command {
+    pub action: Action,
+    kubectl: Kubectl,
+}
+
+impl Command {
+    pub fn new(kubectl: &Kubectl, action: Action) -> Self {
+        Self { action, kubectl: kubectl.clone() }
+    }
+
+    /// Binds each action to the same cluster.
+    pub fn all(kubectl: &Kubectl, actions: impl IntoIterator<Item = Action>) -> Vec<Self> {
+        actions.into_iter().map(|action| Self::new(kubectl, action)).collect()
+    }
+
+    pub fn is_manual(&self) -> bool {
+        matches!(self.action, Action::Manual(_))
+    }
+
+    /// See [`Action::on_failure`].
+    pub fn on_failure(&self) -> Option<Self> {
+        self.action.on_failure().map(|action| Self::new(&self.kubectl, action))
+    }
+}
+
+impl fmt::Display for Command {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let line = match &self.action {
+            Action::Drain(line) | Action::Shell(line) => line.clone(),
+            Action::Run(words) => self.kubectl.program(words).unwrap_or_default(),
+            // A name from a file may contain a line break, which would end the comment.
+            Action::Manual(text) => format!("# {}", harmless(text, false)),
+            action => self.kubectl.line(action.argv().unwrap_or_default()),
+        };
+        formatter.write_str(&line)
+    }
+}
+
+impl Serialize for Command {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
+}

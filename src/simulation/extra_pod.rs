@@ -1,0 +1,220 @@
+//! Decides whether advice may give a workload an extra pod.
+//!
+//! The simulation shows that Kubernetes would run the pod, but not that the application survives
+//! it: a second pod of something that must run alone can corrupt data or send everything twice.
+//! So advice adds a pod only if the workload's own spec, or the catalog, gives evidence.
+
+use crate::catalog::data_directories::{EmptyDirs, empty_dirs};
+use crate::catalog::{operators, singletons};
+use crate::cluster::kinds::Kind;
+use crate::cluster::objects::{Deployment, PodSpec, PodTemplate, RELEASE};
+use crate::cluster::snapshot::Snapshot;
+use crate::gpustack::components::ComponentId;
+use crate::gpustack::serving::{self, Part};
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::{host_paths, surge};
+
+/// How the pod is added.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Method {
+    /// A rolling update, in which the old and the new pod overlap for a moment.
+    Rollout,
+    /// A higher replica count.
+    Scale,
+}
+
+/// Why an extra pod is harmless.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Evidence {
+    /// Its pods overlap in each of its own upgrades.
+    Surges,
+    /// It is configured for two or more replicas.
+    Replicated,
+    /// Its autoscaler may run two or more replicas.
+    Autoscaled,
+    /// It is a part of GPUStack that is known to scale as installed.
+    Catalog,
+}
+
+/// Why no pod may be added. The text continues a sentence about the workload.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Blocker {
+    #[error("its number of replicas cannot be changed")]
+    NotScalable,
+    #[error("each replica has data of its own, so another one cannot replace it")]
+    ClaimPerReplica,
+    #[error("another replica would share its volume (claim {0})")]
+    SharedClaim(String),
+    #[error("it keeps its data in an emptyDir at {0}, so another pod would start empty")]
+    EmptyDirData(String),
+    #[error("it keeps its data in {0} on its node, so another pod would start empty")]
+    HostPathData(String),
+    #[error("it may keep data in its emptyDir {0}, whose mount path was not read")]
+    MountsNotRead(String),
+    #[error("{0}")]
+    Singleton(&'static str),
+    #[error("it is a StatefulSet, whose application may not tolerate another member")]
+    StatefulSet,
+    #[error("its update strategy never runs two pods, so it may have to run alone")]
+    NeverOverlaps,
+    #[error("it runs one replica, and nothing shows that it tolerates two")]
+    NoEvidence,
+    #[error("its Deployment was not read, so it may have to run alone")]
+    StrategyNotRead,
+    #[error("a rollout stops all of its pods before the first new one is Ready")]
+    RolloutStopsPods,
+    #[error("its rollout is paused")]
+    Paused,
+    #[error("{0} would revert a rollout")]
+    TemplateOwned(String),
+}
+
+impl From<Blocker> for String {
+    fn from(blocker: Blocker) -> Self {
+        blocker.to_string()
+    }
+}
+
+/// Returns the evidence that the workload tolerates one more pod.
+///
+/// This says nothing about room, quota or admission, which the caller has to simulate.
+///
+/// # Errors
+/// Fails if the workload has local data, is a known singleton, or gives no evidence.
+pub fn can_add_pod(
+    snapshot: &Snapshot,
+    key: &WorkloadKey,
+    method: Method,
+) -> Result<Evidence, Blocker> {
+    let replicas = desired_replicas(snapshot, key).ok_or(Blocker::NotScalable)?;
+    let template = template(snapshot, key).ok_or(Blocker::NotScalable)?;
+    let (namespace, name) = (&key.namespace, &key.name);
+    let set = snapshot.stateful_sets.find(namespace, name).filter(|_| key.kind == "StatefulSet");
+    if set.is_some_and(|set| !set.spec.volume_claim_templates.is_empty()) {
+        return Err(Blocker::ClaimPerReplica);
+    }
+    let deployment =
+        snapshot.deployments.find(namespace, name).filter(|_| key.kind == "Deployment");
+    // GPUStack's components keep their state in the API server. Their volumes are caches and sockets.
+    if deployment.and_then(ComponentId::of).is_none() {
+        check_local_data(snapshot, namespace, &template.spec)?;
+    }
+    if set.is_some() {
+        return Err(Blocker::StatefulSet);
+    }
+    if let Some(harm) = deployment.and_then(singletons::harm_of_second_pod) {
+        return Err(Blocker::Singleton(harm));
+    }
+    match (method, deployment) {
+        (Method::Rollout, Some(deployment)) => check_surge(snapshot, deployment),
+        (Method::Rollout, None) => Err(Blocker::NoEvidence),
+        (Method::Scale, _) if replicas > 1 => Ok(Evidence::Replicated),
+        (Method::Scale, _) if autoscaler_allows_two(snapshot, key) => Ok(Evidence::Autoscaled),
+        (Method::Scale, Some(deployment)) if scales_as_installed(snapshot, key, deployment) => {
+            Ok(Evidence::Catalog)
+        }
+        (Method::Scale, Some(deployment)) if is_inferred(snapshot, deployment) => {
+            Err(Blocker::StrategyNotRead)
+        }
+        (Method::Scale, Some(deployment)) if !surges(deployment) => Err(Blocker::NeverOverlaps),
+        (Method::Scale, _) => Err(Blocker::NoEvidence),
+    }
+}
+
+/// Fails if a pod keeps data that a second pod on another node would not see.
+fn check_local_data(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> Result<(), Blocker> {
+    for source in spec.volumes.iter().filter_map(|it| it.persistent_volume_claim.as_ref()) {
+        let claim = snapshot.claims.find(namespace, &source.claim_name);
+        let mut modes = claim.iter().flat_map(|claim| &claim.spec.access_modes);
+        if !modes.any(|mode| mode == "ReadWriteMany" || mode == "ReadOnlyMany") {
+            return Err(Blocker::SharedClaim(source.claim_name.clone()));
+        }
+    }
+    if let Some(path) = host_paths::data_directory(spec) {
+        return Err(Blocker::HostPathData(path.to_owned()));
+    }
+    match empty_dirs(spec) {
+        EmptyDirs::Scratch => Ok(()),
+        EmptyDirs::Data { path, .. } => Err(Blocker::EmptyDirData(path.to_owned())),
+        EmptyDirs::MountsNotRead { volume } => Err(Blocker::MountsNotRead(volume.to_owned())),
+    }
+}
+
+/// Fails unless a rollout keeps a pod Ready throughout, and nothing reverts it.
+fn check_surge(snapshot: &Snapshot, deployment: &Deployment) -> Result<Evidence, Blocker> {
+    if is_inferred(snapshot, deployment) {
+        return Err(Blocker::StrategyNotRead);
+    }
+    if deployment.spec.paused {
+        return Err(Blocker::Paused);
+    }
+    if let Some(owner) = operators::of_object(snapshot, &deployment.metadata) {
+        return Err(Blocker::TemplateOwned(owner.to_string()));
+    }
+    if deployment.metadata.annotations.contains_key(RELEASE) {
+        return Err(Blocker::TemplateOwned("OpenShift's cluster version operator".to_owned()));
+    }
+    let replicas = deployment.spec.replicas.unwrap_or(1);
+    match surge::fenceposts(deployment) {
+        Some((_, unavailable)) if unavailable < replicas => Ok(Evidence::Surges),
+        _ => Err(Blocker::RolloutStopsPods),
+    }
+}
+
+/// A Deployment that was inferred from its pods has the default strategy, whatever the real one has.
+fn is_inferred(snapshot: &Snapshot, deployment: &Deployment) -> bool {
+    let meta = &deployment.metadata;
+    snapshot.is_inferred(Kind::Deployment, &meta.namespace, &meta.name)
+}
+
+fn surges(deployment: &Deployment) -> bool {
+    surge::fenceposts(deployment).is_some_and(|(max_surge, _)| max_surge > 0)
+}
+
+fn autoscaler_allows_two(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
+    snapshot.autoscalers.seen_in(&key.namespace).iter().any(|scaler| {
+        let target = &scaler.spec.scale_target_ref;
+        target.kind == key.kind && target.name == key.name && scaler.spec.max_replicas > 1
+    })
+}
+
+/// Returns whether the Deployment is a part of GPUStack that `kubectl scale` alone can scale.
+///
+/// The NFD master does not qualify when it is installed with one replica, because its chart then
+/// omits the flag for leader election. NFD's garbage collector never elects a leader.
+fn scales_as_installed(snapshot: &Snapshot, key: &WorkloadKey, deployment: &Deployment) -> bool {
+    match ComponentId::of(deployment) {
+        Some(component) => !component.elections(deployment).is_empty(),
+        None => serving::part(snapshot, key).and_then(Part::replicas_key).is_some(),
+    }
+}
+
+/// Returns `spec.replicas` of a workload, or `None` if `kubectl scale` does not apply to it.
+pub fn desired_replicas(snapshot: &Snapshot, key: &WorkloadKey) -> Option<i64> {
+    let (namespace, name) = (&key.namespace, &key.name);
+    let replicas = match key.kind.as_str() {
+        "Deployment" => snapshot.deployments.find(namespace, name)?.spec.replicas,
+        "StatefulSet" => snapshot.stateful_sets.find(namespace, name)?.spec.replicas,
+        "ReplicaSet" => snapshot.replica_sets.find(namespace, name)?.spec.replicas,
+        "ReplicationController" => {
+            snapshot.replication_controllers.find(namespace, name)?.spec.replicas
+        }
+        _ => return None,
+    };
+    Some(replicas.unwrap_or(1))
+}
+
+/// Returns the pod template of a workload.
+pub fn template<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Option<&'a PodTemplate> {
+    let (namespace, name) = (&key.namespace, &key.name);
+    match key.kind.as_str() {
+        "Deployment" => Some(&snapshot.deployments.find(namespace, name)?.spec.template),
+        "ReplicaSet" => Some(&snapshot.replica_sets.find(namespace, name)?.spec.template),
+        "ReplicationController" => {
+            Some(&snapshot.replication_controllers.find(namespace, name)?.spec.template)
+        }
+        "StatefulSet" => Some(&snapshot.stateful_sets.find(namespace, name)?.spec.template),
+        "Job" => Some(&snapshot.jobs.find(namespace, name)?.spec.template),
+        _ => None,
+    }
+}
