@@ -94,7 +94,11 @@ fn each(files: &[&str]) -> Value {
         release: None,
         namespace: None,
     };
-    json!(checks::drain::each::assess(&cluster, &install::find(&cluster, None, None), &request))
+    json!(gpustack_ha::maintenance::each::assess(
+        &cluster,
+        &install::find(&cluster, None, None),
+        &request
+    ))
 }
 
 #[test]
@@ -148,7 +152,7 @@ fn snapshots_are_valid() {
 #[test]
 fn explanations_are_valid() {
     let explanation =
-        serde_json::to_value(render::explanation::Explanation::of(Code::ALL)).unwrap();
+        serde_json::to_value(document::explanation::Explanation::of(Code::ALL)).unwrap();
     schema::assert_valid("explanation", &explanation);
     let mut wrong = explanation;
     wrong["codes"][0]["severities"] = json!(["fatal"]);
