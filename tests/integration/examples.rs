@@ -140,6 +140,7 @@ fn example(finding: &Value) -> String {
         let mut command = format!("{:14}{}\n", "", text("/remedy/command"));
         if command.len() > WIDTH {
             command = command.replace(" -p ", &format!(" -p \\\n{:16}", ""));
+            command = command.replace(" && ", &format!(" &&\n{:16}", ""));
         }
         shown.push_str(&command);
     }

@@ -5,6 +5,7 @@
 #[path = "../support"]
 mod support {
     pub mod api_server;
+    pub mod sample;
     pub mod schema;
     pub mod style;
 }

@@ -288,7 +288,7 @@ fn with_standby(objects: &[Value], set: usize) -> Vec<Value> {
 
 /// The number of cases for each property. CI sets `ALL=1`.
 fn cases() -> u32 {
-    if std::env::var_os("ALL").is_some_and(|value| value == "1") { 96 } else { 24 }
+    if crate::support::sample::exhaustive() { 96 } else { 24 }
 }
 
 proptest! {

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
 use crate::support::api_server::{ApiServer, Asked, Reply, forbidden, is};
+use crate::support::sample;
 use gpustack_ha::cluster::kinds::Kind;
 use serde_json::{Value, json};
 use tempfile::TempDir;
@@ -62,7 +63,7 @@ fn objects(file: &Path) -> Vec<Value> {
     }
 }
 
-/// Every fourth recording.
+/// Returns a sample of the recordings.
 fn recordings() -> Vec<PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/clusters/recorded");
     let files = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
@@ -70,7 +71,10 @@ fn recordings() -> Vec<PathBuf> {
         .filter(|path| path.extension().is_some_and(|extension| extension == "yaml"))
         .collect();
     files.sort();
-    files.into_iter().step_by(4).collect()
+    let ratio = if sample::exhaustive() { 4 } else { 32 };
+    files.retain(|file| sample::contains(file.file_stem().unwrap().to_str().unwrap(), ratio));
+    assert!(!files.is_empty());
+    files
 }
 
 fn first_node(objects: &[Value]) -> String {
@@ -194,7 +198,8 @@ fn requests_are_accounted_for() {
 #[test]
 fn what_was_not_allowed_is_kept() {
     let mut problems = Vec::new();
-    for kind in Kind::ALL {
+    let decisive = [Kind::Pod, Kind::PodDisruptionBudget, Kind::Deployment];
+    for kind in if sample::exhaustive() { Kind::ALL } else { &decisive } {
         let found = reads_back(example(), move |asked| match asked.kind == *kind {
             true => forbidden(asked),
             false => Reply::Asked,

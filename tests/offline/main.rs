@@ -12,6 +12,8 @@ mod each;
 #[path = "../control_plane/observed.rs"]
 mod observed;
 mod recordings;
+#[path = "../support/sample.rs"]
+mod sample;
 #[allow(dead_code, reason = "other tests use the rest")]
 #[path = "../support/schema.rs"]
 mod schema;
@@ -40,11 +42,6 @@ fn main() {
         trials.extend(cases::trials(&file));
     }
     libtest_mimic::run(&Arguments::from_args(), trials).exit();
-}
-
-/// Whether `ALL=1` asks for every test on every recording, as CI does.
-fn exhaustive() -> bool {
-    std::env::var_os("ALL").is_some_and(|value| value == "1")
 }
 
 fn yaml_files(folder: &str) -> Vec<PathBuf> {

@@ -63,9 +63,7 @@ impl RecordingFile {
     /// Whether this recording is in a sample of one in `ratio`. That depends only on its name, so a
     /// new recording does not change which others are tested. `ALL=1` selects all.
     pub fn in_sample(&self, ratio: u32) -> bool {
-        let mut checksum = flate2::Crc::new();
-        checksum.update(self.name.as_bytes());
-        checksum.sum().is_multiple_of(ratio) || crate::exhaustive()
+        crate::sample::contains(&self.name, ratio) || crate::sample::exhaustive()
     }
 }
 

@@ -23,7 +23,7 @@ pub fn trials() -> Vec<Trial> {
         let name = format!("withheld/{}", file.name);
         trials.push(Trial::test(name, move || withheld(file.load(), &singles())));
     }
-    for name in PAIRS.iter().filter(|_| crate::exhaustive()) {
+    for name in PAIRS.iter().filter(|_| crate::sample::exhaustive()) {
         let test = move || withheld(recordings::named(name).load(), &all_pairs());
         trials.push(Trial::test(format!("withheld-pairs/{name}"), test));
     }
