@@ -1,11 +1,13 @@
-//! In which order to drain nodes, and which of them together.
+//! The `drain-plan` planner: chooses the order of the drains and which nodes to drain together.
 //!
-//! ```text
-//! half-done nodes, control plane, fewest leaders, fewest pods, name ─► the next node that drains now
-//!   with others that take nothing more from the cluster together than alone ─► a step
-//!   the cluster after its uncordon ─► the next step
-//! what drains in no order is blocked
-//! ```
+//! The planner is greedy. It sorts the nodes: already cordoned nodes first, then the control plane,
+//! then by fewest leaders, fewest pods and name. For up to `FEW` nodes, a local search refines that
+//! order to reduce leader failovers and pod moves. The first node that can be drained starts a
+//! step. Further nodes join the step, up to the concurrency limit, if draining them together is no
+//! worse than draining them separately. A step has at most one control plane node. The planner then
+//! simulates the drain and the uncordon, and plans the next step on the resulting cluster. Nodes
+//! that cannot be drained are retried in another pass, because the steps in between may have
+//! unblocked them. When a pass adds no step, the remaining nodes are reported as blocked.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -35,17 +37,17 @@ use crate::checks::drain::ending::CAUSES;
 use crate::checks::drain::in_turn;
 use crate::checks::drain::preflight::{self, Request, Wanted};
 
-/// Up to so many nodes every other turn is tried for each.
+/// Maximum number of nodes for which `fewest_moves` refines the order.
 const FEW: usize = 50;
 
-/// Plans the drains, with at most so many nodes out at a time.
+/// Plans the drains, taking at most `most` nodes out of service at a time.
 pub fn assess(snapshot: &Snapshot, request: &Request, most: usize) -> DrainPlan {
     let clusters = Arena::new();
     let now = Before::new(snapshot);
     let mut planner = Planner {
         request: Request { nodes: Vec::new(), ..request.clone() },
         found: found(snapshot, request),
-        // With two members or one each loss ends etcd, and no order helps.
+        // With one or two members, losing any of them breaks etcd quorum, whatever the order.
         may_spare_a_member: now
             .control_plane
             .as_ref()
@@ -69,7 +71,7 @@ pub fn assess(snapshot: &Snapshot, request: &Request, most: usize) -> DrainPlan 
     let mut open: Vec<Provided> = Vec::new();
     let mut blocked: Vec<(String, DrainPreflight)> = Vec::new();
     loop {
-        // What did not drain before may drain now.
+        // Each pass retries the nodes that were blocked in the previous one.
         let mut tried: Vec<(String, DrainPreflight)> = Vec::new();
         let before = steps.len();
         while !left.is_empty() {
@@ -141,29 +143,30 @@ pub fn assess(snapshot: &Snapshot, request: &Request, most: usize) -> DrainPlan 
     }
 }
 
-/// Up to so many nodes each two are tried together, whether the plan has them in one step or not.
+/// Maximum number of nodes for which all pairs are checked for conflicts, including pairs that the
+/// plan puts in different steps.
 const PAIRS: usize = 10;
 
 struct Planner<'a> {
-    /// What is asked of each drain, but for its nodes.
+    /// Template for each drain request, with no nodes set.
     request: Request,
     found: Found<'a>,
-    /// The cluster as the steps before leave it.
+    /// The simulated cluster after the steps planned so far.
     now: Before<'a>,
-    /// Whether etcd outlasts the loss of a member.
+    /// Whether etcd has enough members to survive the loss of one.
     may_spare_a_member: bool,
     apart: BTreeSet<Apart>,
 }
 
 impl Planner<'_> {
-    /// The drain of nodes as one command, and the way to the cluster after their uncordon, if that
-    /// comes.
+    /// Evaluates draining `nodes` in one command. Also returns the changes that produce the cluster
+    /// after the uncordon, if the drain gets that far.
     fn drain(&self, nodes: &[String]) -> (DrainPreflight, Option<Changes>) {
         let (document, after) = self.judge(nodes, 1);
         (document, after.into_iter().next())
     }
 
-    /// The drain of nodes as one command, if no other follows.
+    /// Evaluates draining `nodes` in one command, without computing the resulting cluster.
     fn preflight(&self, nodes: &[String]) -> DrainPreflight {
         self.judge(nodes, 0).0
     }
@@ -173,7 +176,7 @@ impl Planner<'_> {
         let wanted = Wanted { futures, brief: true, quick: false };
         let (mut document, after) = preflight::judge(&self.now, &self.found, &request, wanted);
         drop_commands_on_moved(&mut document, self.now.snapshot());
-        // The work between a drain and its uncordon mostly is a reboot.
+        // A drained node is usually rebooted, so count a quorum loss that the reboot would cause.
         let lost =
             document.reboot.findings.iter().find(|finding| finding.code == Code::EtcdQuorumLost);
         if let Some(lost) = lost.cloned()
@@ -182,7 +185,7 @@ impl Planner<'_> {
             document.findings.insert(0, lost);
             document.verdict = Verdict::of(&document.findings);
         }
-        // It also ends the models that GPUStack serves there.
+        // A reboot also stops the models that GPUStack serves on the node.
         let models = document.reboot.findings.iter().filter(|finding| {
             finding.code == Code::SingleReplica && finding.severity > Severity::Info
         });
@@ -232,7 +235,7 @@ impl Planner<'_> {
         }
     }
 
-    /// Finds the nodes that must not be drained together, on the cluster as it is.
+    /// Records the pairs of nodes that must not be drained together in the current cluster.
     fn pair(&mut self, steps: &[PlanStep]) {
         let nodes: Vec<&String> = steps.iter().flat_map(|step| &step.nodes).collect();
         if nodes.len() > PAIRS {
@@ -260,8 +263,8 @@ impl Planner<'_> {
         }
     }
 
-    /// The step that begins with a node: with others from `left` that take no more together than
-    /// alone.
+    /// Builds a step that starts with `first`. Moves nodes from `left` into the step if draining
+    /// them together is no worse than draining them separately.
     fn with_others(
         &mut self,
         first: String,
@@ -301,7 +304,8 @@ fn found<'a>(snapshot: &'a Snapshot, request: &Request) -> Found<'a> {
     install::find(snapshot, request.release.as_deref(), request.namespace.as_deref())
 }
 
-/// Whether a drain comes to its end on some path, and the API servers outlast the work.
+/// Returns whether the drain can finish in at least one outcome, and etcd keeps its quorum during
+/// the maintenance.
 fn drains(document: &DrainPreflight) -> bool {
     if document.findings.iter().any(|finding| finding.code == Code::EtcdQuorumLost) {
         return false;
@@ -310,7 +314,7 @@ fn drains(document: &DrainPreflight) -> bool {
         || document.drain.certainty == Certainty::Possible && document.verdict != Verdict::Unsafe
 }
 
-/// What a drain of several nodes does that none of them does alone.
+/// Describes a problem that the combined drain causes and none of the separate drains does.
 fn worse(together: &DrainPreflight, alone: &[&DrainPreflight]) -> Option<String> {
     let known = |finding: &Finding| alone.iter().any(|document| tells(document, finding));
     let mut findings = together.findings.iter();
@@ -319,7 +323,7 @@ fn worse(together: &DrainPreflight, alone: &[&DrainPreflight]) -> Option<String>
     {
         return Some(more.message.clone());
     }
-    // That may last for seconds, or until a model is loaded.
+    // This outage may last only seconds, or as long as a model takes to load.
     let emptied = |loss: &&WorkloadLoss| {
         loss.lowest == 0 && !alone.iter().any(|document| empties(document, loss))
     };
@@ -327,7 +331,7 @@ fn worse(together: &DrainPreflight, alone: &[&DrainPreflight]) -> Option<String>
     Some(format!("{} may have no Ready pod until a replacement is Ready", loss.name))
 }
 
-/// Whether a drain has a finding too, at least as bad.
+/// Returns whether `document` has the same finding with at least the same severity.
 fn tells(document: &DrainPreflight, finding: &Finding) -> bool {
     document.findings.iter().any(|other| {
         (other.code, &other.object) == (finding.code, &finding.object)
@@ -335,7 +339,7 @@ fn tells(document: &DrainPreflight, finding: &Finding) -> bool {
     })
 }
 
-/// Whether a drain leaves the workload of a loss without a Ready pod for a while.
+/// Returns whether the drain temporarily leaves the workload of `loss` with no Ready pod.
 fn empties(document: &DrainPreflight, loss: &WorkloadLoss) -> bool {
     document.losses.iter().any(|other| {
         (&other.kind, &other.namespace, &other.name) == (&loss.kind, &loss.namespace, &loss.name)
@@ -343,7 +347,7 @@ fn empties(document: &DrainPreflight, loss: &WorkloadLoss) -> bool {
     })
 }
 
-/// The order in which nodes are tried.
+/// Returns the nodes in the order in which the planner tries them.
 fn ordered(snapshot: &Snapshot, request: &Request) -> Vec<String> {
     let mut leading: BTreeMap<&str, usize> = BTreeMap::new();
     for (_, holder) in leaders(snapshot) {
@@ -361,8 +365,8 @@ fn ordered(snapshot: &Snapshot, request: &Request) -> Vec<String> {
     }
 }
 
-/// Gives nodes another turn, after others of their rank or before them, as long as that saves moves
-/// of leaders, then of pods.
+/// Improves `order` by local search: repositions one node at a time within its rank, until that no
+/// longer reduces leader moves or, on a tie, pod moves.
 fn fewest_moves(snapshot: &Snapshot, request: &Request, mut order: Vec<String>) -> Vec<String> {
     let elections = elections(snapshot);
     let pods: HashMap<String, usize> =
@@ -390,7 +394,8 @@ fn fewest_moves(snapshot: &Snapshot, request: &Request, mut order: Vec<String>) 
     }
 }
 
-/// How often leaders move, then pods at most, where nodes are drained one by one in an order.
+/// Returns upper bounds on leader moves and pod moves when nodes are drained one at a time in
+/// `order`.
 fn moves_of(
     order: &[String],
     elections: &[Election],
@@ -401,13 +406,13 @@ fn moves_of(
     (leader_moves(elections, &steps), later.map(|(later, node)| pods[node] * (later + 1)).sum())
 }
 
-/// What comes first whoever leads: half-done nodes, then the control plane.
+/// Returns the primary sort key: already cordoned nodes come first, then the control plane.
 fn rank(snapshot: &Snapshot, node: &str) -> (bool, bool) {
     let cordoned = snapshot.nodes.find("", node).is_some_and(|node| node.spec.unschedulable);
     (!cordoned, !control_plane::may_belong(snapshot, node))
 }
 
-/// How many pods a drain of the node removes.
+/// Counts the unfinished pods that a drain of the node removes.
 fn removed(snapshot: &Snapshot, request: &Request, node: &str) -> usize {
     let goes = |pod: &&Pod| {
         drain::filter(snapshot, pod, &request.flags, snapshot.observed_at) == Filtered::Remove
@@ -415,7 +420,7 @@ fn removed(snapshot: &Snapshot, request: &Request, node: &str) -> usize {
     snapshot.pods.seen_on(node).filter(|pod| !pod.finished()).filter(goes).count()
 }
 
-/// Leases that a pod holds, with that pod.
+/// Returns the name and holder of each Lease that is held by a pod.
 fn leaders(snapshot: &Snapshot) -> Vec<(&str, &Pod)> {
     let leases =
         snapshot.leases.seen().iter().filter(|lease| lease.metadata.namespace != "kube-node-lease");
@@ -428,13 +433,13 @@ fn leaders(snapshot: &Snapshot) -> Vec<(&str, &Pod)> {
         .collect()
 }
 
-/// Static pods are left out, as no drain moves them.
+/// Returns whether the pod could hold the Lease. Excludes static pods, which a drain never moves.
 fn may_hold(lease: &Lease, pod: &Pod) -> bool {
     pod.metadata.namespace == lease.metadata.namespace
         && pod.metadata.controller().is_some_and(|owner| owner.kind != "Node")
 }
 
-/// The node of a leader, and the nodes with pods that could lead instead, its own among them.
+/// The leader's node, and the nodes of all Ready candidates, including the leader itself.
 type Election = (String, BTreeSet<String>);
 
 fn elections(snapshot: &Snapshot) -> Vec<Election> {
@@ -449,7 +454,8 @@ fn election(snapshot: &Snapshot, holder: &Pod) -> Option<Election> {
     Some((holder.node()?.to_owned(), nodes.collect()))
 }
 
-/// Each leader moves once, and again whenever it has moved to a node whose turn is still to come.
+/// Returns an upper bound on leader moves. A leader moves when its node is drained, and again each
+/// time it lands on a node that is drained later.
 fn leader_moves(elections: &[Election], steps: &[&[String]]) -> usize {
     let steps = steps.iter().enumerate();
     let turns: HashMap<&String, usize> =
@@ -466,7 +472,8 @@ fn moves_of_leader(
     Some(later.collect::<BTreeSet<_>>().len())
 }
 
-/// Each pod moves once, and at worst to a node of each later step.
+/// Returns bounds on pod moves. Each pod moves at least once, and at worst again in every later
+/// step.
 fn pod_moves(snapshot: &Snapshot, request: &Request, steps: &[&[String]]) -> Moves {
     let mut moves = Moves::default();
     for (index, step) in steps.iter().enumerate() {
@@ -491,7 +498,8 @@ fn baseline(snapshot: &Snapshot, nodes: &[String]) -> Vec<Baseline> {
         .collect()
 }
 
-/// Drops commands about pods that moved in an earlier step: these have no name yet.
+/// Drops suggested commands that name a pod replaced in an earlier step, because the replacement's
+/// real name is not known yet.
 fn drop_commands_on_moved(document: &mut DrainPreflight, now: &Snapshot) {
     for finding in &mut document.findings {
         let (namespace, remedy) = (&finding.object.namespace, &mut finding.remedy);
@@ -515,7 +523,7 @@ fn blocked_node(node: String, document: &DrainPreflight) -> BlockedNode {
     let mut findings = document.findings.iter();
     let told = findings.clone().find(|finding| finding.message == document.drain.why);
     let cause = told.or_else(|| findings.find(ends)).or(document.worst());
-    // A drain that finishes is blocked by what it leaves behind.
+    // If the drain itself finishes, the node is blocked by the state it leaves the cluster in.
     let why = match (document.drain.outcome, cause) {
         (DrainOutcome::Finishes, Some(cause)) => cause.message.clone(),
         _ => document.drain.why.clone(),

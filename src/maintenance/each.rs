@@ -1,4 +1,4 @@
-//! `--each`: every node as if drained alone, from one snapshot.
+//! `--each`: evaluates the drain of every node independently, from one snapshot.
 
 use std::collections::BTreeSet;
 use std::panic::resume_unwind;
@@ -15,11 +15,10 @@ use crate::simulation::before::Before;
 
 use crate::checks::drain::preflight::{self, Request};
 
-/// Judges the drain of each node alone. What `drain-preflight NODE` says of a node is what its row
-/// says.
+/// Evaluates the drain of each node on its own. Each row agrees with `drain-preflight NODE`.
 pub fn assess(snapshot: &Snapshot, found: &Found<'_>, request: &Request) -> DrainPreflights {
     let install = found.one();
-    // No node's drain hangs on another's, so each processor takes its part of them.
+    // The drains are independent, so split the nodes across the available CPUs.
     let processors = thread::available_parallelism().map_or(1, usize::from);
     let part = request.nodes.len().div_ceil(processors).max(1);
     let documents = thread::scope(|scope| {
@@ -68,7 +67,7 @@ pub fn assess(snapshot: &Snapshot, found: &Found<'_>, request: &Request) -> Drai
     }
 }
 
-/// The row of each of these nodes, with its findings and what was not assessed.
+/// Returns each node's summary row, its findings and the checks that were not assessed.
 fn judge(
     snapshot: &Snapshot,
     found: &Found<'_>,

@@ -1,5 +1,10 @@
-//! Maintenance of several nodes: `--each`, `drain-plan`, `--by` and `stuck`. Each evaluates one
-//! drain after another with [`crate::checks::drain`] and merges the results.
+//! Maintenance that spans several nodes. Each module evaluates a series of drains with
+//! [`crate::checks::drain`] and merges the results.
+//!
+//! - `each` evaluates every node independently, from the same snapshot (`--each`).
+//! - `drain_plan` orders the nodes and groups them into steps (`drain-plan`).
+//! - `drainer_run` simulates a drainer other than kubectl, such as Karpenter or kured (`--by`).
+//! - `stuck` explains drains that are already in progress (`stuck`).
 
 pub mod drain_plan;
 pub mod drainer_run;

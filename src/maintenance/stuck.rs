@@ -1,4 +1,4 @@
-//! `stuck`: the nodes that somebody drains now, and why that does not end.
+//! The `stuck` command: finds nodes that are being drained and explains what blocks each drain.
 
 use std::collections::BTreeSet;
 
@@ -29,21 +29,22 @@ use crate::kubernetes::workloads;
 use crate::checks::drain::ending::CAUSES;
 use crate::checks::drain::preflight::{self, Request};
 
-/// For so many nodes ways out are looked for: a search may take as long as some hundred drains.
+/// Maximum number of stuck nodes to search a fix for. One search can cost as much as several
+/// hundred simulated drains.
 const WAYS: usize = 5;
 
-/// For how long work on a drained node is no reason to ask, in seconds.
+/// Grace period in seconds before a drained node that is still cordoned is reported as forgotten.
 const AT_WORK: i64 = 3600;
 
-/// The nodes that somebody keeps pods away from, or deletes.
+/// Returns the names of the nodes that are closed to new pods or are being deleted.
 pub fn held(snapshot: &Snapshot) -> Vec<String> {
     let nodes = snapshot.nodes.seen().iter();
     let held = nodes.filter(|node| drainers::at_work(snapshot, node).is_some());
     held.map(|node| node.metadata.name.clone()).collect()
 }
 
-/// Says of each of these nodes what is left on it, and why that does not go. `ways` adds the ways
-/// out to the document of a drain.
+/// Reports the pods left on each node from `held`, and why they cannot be evicted. The `ways`
+/// callback adds remediation plans to the result of a stuck drain.
 pub fn assess(
     snapshot: &Snapshot,
     found: &Found<'_>,
@@ -93,7 +94,7 @@ pub fn assess(
     }
 }
 
-/// The drain of the node as who holds it does it.
+/// Builds the drain request of the controller that is draining this node, or of kubectl by default.
 fn request(node: &Node, hold: &Hold, asked: &Asked) -> Request {
     let drainer = hold.by.and_then(drainers::named).filter(|drainer| drainer.name != "kubectl");
     let mut flag_words =
@@ -113,7 +114,8 @@ fn request(node: &Node, hold: &Hold, asked: &Asked) -> Request {
     }
 }
 
-/// The way on from pods that are waited for and nothing else holds: to delete them.
+/// Returns a plan that deletes the pods the drainer is waiting for, provided that nothing else
+/// blocks the drain.
 pub fn without_awaited(
     snapshot: &Snapshot,
     found: &Found<'_>,
@@ -132,7 +134,7 @@ pub fn without_awaited(
             .map(|finding| Downtime::interrupted(finding.object.name.clone()))
             .chain(down.map(|loss| Downtime::by(request.by, loss)))
             .collect(),
-        // Once it is deleted, the next one may be scheduled there again.
+        // Cordon first, or the replacement of a deleted pod may be scheduled on the same node.
         before: Command::all(
             &request.kubectl,
             (request.flags.unlike_kubectl != Some(Exception::Movable))
@@ -146,13 +148,14 @@ pub fn without_awaited(
     })
 }
 
-/// Whether a pod is of the workload of a loss.
+/// Returns whether the pod belongs to the workload that `loss` describes.
 fn of_workload(snapshot: &Snapshot, pod: &ObjectRef, loss: &WorkloadLoss) -> bool {
     let pod = snapshot.pods.find(pod.namespace.as_deref().unwrap_or_default(), &pod.name);
     pod.and_then(|pod| workloads::key(snapshot, pod)).is_some_and(|key| loss.of(&key))
 }
 
-/// Takes out of the ways what holds already, and what is for the other drainer to do.
+/// Removes the cordon from each plan, because the node is already closed to new pods. Also removes
+/// the uncordon if a controller is draining the node, because that is the controller's job.
 fn done_already(drain: &mut DrainPreflight, hold: &Hold, asked: &Asked) {
     let cordon = action::Action::Cordon(drain.nodes.clone());
     let uncordon =
@@ -187,7 +190,7 @@ fn state(snapshot: &Snapshot, node: &Node, hold: &Hold, drain: &DrainPreflight) 
     }
 }
 
-/// The findings that say why the drain does not end.
+/// Returns the findings that explain why the drain does not finish.
 fn causes(drain: &DrainPreflight) -> impl Iterator<Item = &Finding> {
     let causes = drain.findings.iter().filter(|finding| CAUSES.contains(&finding.code));
     causes.filter(|finding| finding.severity > Severity::Info)
@@ -247,12 +250,12 @@ fn row(
     }
 }
 
-/// When the drainer stops waiting, and what it does then.
+/// Returns when the drainer times out and what it does next.
 fn gives_up(snapshot: &Snapshot, node: &Node, hold: &Hold) -> Option<GivesUp> {
     let drainer = drainers::named(hold.by?)?;
     let name = node.metadata.name.clone();
     let drainer = drainers::as_set(drainer, snapshot, &[name]);
-    // Where all nodes are cordoned first, the cordon does not tell when the drain of this one began.
+    // If the drainer cordons all nodes up front, the cordon time is not the start of this drain.
     let patience = drainer.patience.filter(|_| !drainer.cordons_all)?;
     let seconds = i64::try_from(60 * patience).ok()?;
     let at = Timestamp::from_second(hold.since?.as_second() + seconds).ok()?;
@@ -263,7 +266,7 @@ fn gives_up(snapshot: &Snapshot, node: &Node, hold: &Hold) -> Option<GivesUp> {
         End::Never | End::Refuses => return None,
     };
     let left = snapshot.observed_at.map(|now| at.as_second() - now.as_second());
-    // What should have happened by now is not told.
+    // Do not report a deadline that has already passed.
     (left.is_none_or(|left| left > 0)).then(|| GivesUp { at: at.to_string(), then, seconds: left })
 }
 
@@ -271,14 +274,14 @@ fn age(since: Option<Timestamp>, now: Option<Timestamp>) -> Option<i64> {
     Some((now?.as_second() - since?.as_second()).max(0))
 }
 
-/// Why a pod does not go.
+/// Explains why a pod cannot be evicted, preferring a finding about the pod or one of its PDBs.
 fn why(row: &EvictionRow, drain: &DrainPreflight) -> String {
     let own = causes(drain).find(|finding| concerns(&finding.object, row));
     let cause = own.or_else(|| causes(drain).next());
     cause.map_or_else(|| drain.drain.why.clone(), |finding| finding.message.clone())
 }
 
-/// Whether an object is the pod of a row, or one of its PDBs.
+/// Returns whether `object` is the row's pod or one of its PDBs.
 fn concerns(object: &ObjectRef, row: &EvictionRow) -> bool {
     let named = match object.kind.as_str() {
         "Pod" => object.name == row.pod,

@@ -1,4 +1,5 @@
-//! The order held against every other one that its first rules allow.
+//! Randomized tests that compare the planner's order with a brute-force search, and its
+//! incrementally updated cluster state with one built from scratch.
 
 use fastrand::Rng;
 
@@ -9,7 +10,7 @@ use crate::kubernetes::testing::snapshot;
 
 use super::*;
 
-/// A cluster by chance: workloads that elect a leader, and others.
+/// Generates a random cluster in which some workloads use leader election.
 fn cluster(chance: &mut Rng) -> (Snapshot, Vec<String>) {
     let nodes: Vec<String> = (0..chance.usize(2..=6)).map(|index| format!("n{index}")).collect();
     let members = [0, 0, 1, 3][chance.usize(..4)];
@@ -64,7 +65,7 @@ fn request(nodes: &[String]) -> Request {
     }
 }
 
-/// Every order of the nodes.
+/// Returns all permutations of `nodes`.
 fn orders(nodes: &[String]) -> Vec<Vec<String>> {
     match nodes {
         [] => vec![Vec::new()],
@@ -103,8 +104,8 @@ fn few_orders_move_less() {
     assert!(best * 100 >= clusters * 95, "{best} of {clusters}");
 }
 
-/// A cluster by chance: pods that ask for room, some of them Pending, not Ready or with
-/// anti-affinity, under budgets and behind Services.
+/// Generates a random cluster with CPU requests, PDBs and Services. Some pods are Pending, are not
+/// Ready or have anti-affinity.
 fn crowded(chance: &mut Rng) -> (Snapshot, Vec<String>) {
     let nodes: Vec<String> = (0..4).map(|index| format!("n{index}")).collect();
     let ready = "conditions: [{type: Ready, status: 'True'}]";

@@ -1,4 +1,4 @@
-//! Nodes that come and go while a pool is replaced.
+//! Adds and removes nodes in a snapshot to simulate the replacement of a node pool.
 
 use std::collections::BTreeSet;
 
@@ -8,11 +8,11 @@ use crate::cluster::snapshot::Snapshot;
 
 const HOST: &str = "kubernetes.io/hostname";
 
-/// Keeps all pods off a node that does not come back, even once it were uncordoned.
+/// Taint that keeps all pods off a node that is going away, even if the node is uncordoned.
 const LEAVES: &str = "gpustack-ha/leaves";
 
-/// Adds a node like this one, with the pods that each node runs, and gives its name. Labels that no
-/// other node of the pool has were made by hand: the new one lacks them.
+/// Adds a copy of `old` with its DaemonSet and static pods, and returns the new node's name. Labels
+/// that no other node in the pool has are assumed to have been set manually, and are not copied.
 pub fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]) -> String {
     let number = (1..).find(|number| snapshot.nodes.find("", &new_name(*number)).is_none());
     let name = new_name(number.unwrap_or(1));
@@ -33,7 +33,7 @@ pub fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]) -> St
         .collect::<crate::cluster::objects::StringMap>()
         .into();
     node.spec.unschedulable = false;
-    // What drainers and the node controller set on the old one does not come with the new one.
+    // A new node does not inherit taints set by drainers or by the node controller.
     let kept = old.spec.taints.iter().filter(|taint| {
         !taint.key.starts_with("node.kubernetes.io/")
             && !["ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted", LEAVES]
@@ -77,7 +77,7 @@ fn new_name(number: usize) -> String {
     format!("new-node-{number}")
 }
 
-/// Marks nodes that do not come back.
+/// Cordons and taints nodes that will be deleted.
 pub fn mark_leaving(snapshot: &mut Snapshot, names: &[String]) {
     let nodes = names.iter().filter_map(|name| snapshot.nodes.find("", name));
     let leaving = nodes.map(|node| {
@@ -96,7 +96,7 @@ pub fn mark_leaving(snapshot: &mut Snapshot, names: &[String]) {
     snapshot.objects.nodes.exchange(leaving);
 }
 
-/// Takes nodes out, with what is left on them.
+/// Removes nodes and any pods that are still on them.
 pub fn remove(snapshot: &mut Snapshot, names: &[String]) {
     let gone: Vec<PodId> =
         names.iter().flat_map(|name| snapshot.pods.places_on(name).collect::<Vec<_>>()).collect();
@@ -106,7 +106,7 @@ pub fn remove(snapshot: &mut Snapshot, names: &[String]) {
     names.iter().for_each(|name| snapshot.objects.nodes.remove("", name));
 }
 
-/// One node of each zone.
+/// Returns the first of `names` in each zone.
 pub fn one_of_each_zone(snapshot: &Snapshot, names: &[String]) -> Vec<String> {
     let mut zones = BTreeSet::new();
     let zone = |name: &String| {
@@ -116,17 +116,18 @@ pub fn one_of_each_zone(snapshot: &Snapshot, names: &[String]) -> Vec<String> {
     names.iter().filter(|name| zones.insert(zone(name))).cloned().collect()
 }
 
-/// A claim whose data is on the disk of a node.
+/// A PersistentVolumeClaim whose data is on a node's disk.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct LocalClaim {
     pub namespace: String,
     pub name: String,
     pub node: String,
-    /// Whether no other node has the data, too: a directory may be shared by all of them.
+    /// Whether the data is known to exist only on this node. A `hostPath` directory may be shared
+    /// by all nodes.
     pub alone: bool,
 }
 
-/// Claims of the pods on these nodes whose data is on their disks.
+/// Returns the claims with node-local data that pods on these nodes use.
 pub fn local_claims(snapshot: &Snapshot, names: &[String]) -> BTreeSet<LocalClaim> {
     let mut found = BTreeSet::new();
     for node in names {

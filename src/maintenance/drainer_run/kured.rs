@@ -1,5 +1,5 @@
-//! The flags of kured's DaemonSet that change a run, apart from its timeout
-//! (kubereboot/kured: `cmd/kured/main.go`, `pkg/blockers/kubernetespod.go`).
+//! Flags of the kured DaemonSet that affect a run, other than its timeout (kubereboot/kured:
+//! `cmd/kured/main.go`, `pkg/blockers/kubernetespod.go`).
 
 use crate::catalog::drainers::flag_values;
 use crate::checks::{finding, object};
@@ -10,13 +10,13 @@ use crate::kubernetes::selectors;
 
 use crate::maintenance::drainer_run::Asked;
 
-/// How many nodes it takes at a time, if that is set.
+/// Returns `--concurrency`, the number of nodes that kured handles at a time, if it is set.
 pub(super) fn concurrency(asked: &Asked<'_>, snapshot: &Snapshot) -> Option<usize> {
     let nodes = flag_values(asked.drainer, snapshot, "--concurrency").last()?.parse().ok();
     nodes.filter(|nodes| *nodes > 0)
 }
 
-/// The pods for whose sake it leaves a node alone.
+/// Reports the pods that match `--blocking-pod-selector` and so stop kured from rebooting a node.
 pub(super) fn blockers(asked: &Asked<'_>, snapshot: &Snapshot) -> Vec<Finding> {
     const FLAG: &str = "--blocking-pod-selector";
     let mut found = Vec::new();

@@ -1,10 +1,13 @@
-//! A run of another drainer over nodes: what it does to each, and in which state it leaves them.
+//! Simulates a drainer other than kubectl working through a set of nodes, and reports what happens
+//! to each node and the state of the cluster at the end.
 //!
-//! ```text
-//! nodes ─► turn: new node ─► drain by `checks::drain` ─► finishes ─► the old one is gone or back ─► next
-//!                                                     └► does not ─► what `Drainer::end` says
-//! ```
-//! What its order is cannot be told, so that a node which stops it may be the first or the last one.
+//! A run is a series of turns, one per batch of nodes. A turn adds replacement nodes if the drainer
+//! does, and evaluates the drain with `checks::drain`. If the drain finishes, the old nodes are
+//! deleted or return to service. Otherwise `Drainer::end` decides what happens. The drainer's real
+//! order is unknown, so a node that stops the run could be its first or its last.
+//!
+//! `cluster` adds and removes the nodes, `kured` reads kured's flags, `summary` builds the result,
+//! and `way_out` searches for commands that let the run finish.
 
 mod cluster;
 mod kured;
@@ -32,19 +35,19 @@ use crate::remediation;
 use crate::simulation::before::Before;
 use crate::simulation::successor::Changes;
 
-/// Which run is asked about.
+/// Parameters of the run to simulate.
 #[derive(Clone, Copy, Debug)]
 pub struct Asked<'a> {
     pub drainer: &'a Drainer,
-    /// The nodes, and how the user reaches the cluster; its flags are not heeded.
+    /// The nodes and the user's connection options. Its drain flags are ignored.
     pub request: &'a Request,
-    /// How many nodes at a time, where the user says so.
+    /// Number of nodes to drain at a time, if the user specified it.
     pub at_once: Option<usize>,
-    /// Whether only the answer is wanted, without ways out.
+    /// Whether to skip the search for a fix.
     pub brief: bool,
 }
 
-/// Plays the run.
+/// Simulates the run.
 pub fn assess(snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> DrainerRun {
     let drainer = &drainers::as_set(asked.drainer, snapshot, &asked.request.nodes);
     let asked = &Asked { drainer, ..*asked };
@@ -59,7 +62,7 @@ pub fn assess(snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> Drai
         turns = asked.request.nodes.chunks(at_once).map(|nodes| run.turn(nodes)).collect();
     }
     let first = turns.iter().position(|turn| turn.end == Some(Certainty::Certain));
-    // Whether it stops there even if it begins there.
+    // Check whether the blocking turn would also block if the drainer started with it.
     let stops_first = first.is_some_and(|first| {
         let arena = Arena::new();
         first == 0
@@ -79,7 +82,7 @@ pub fn assess(snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> Drai
     document
 }
 
-/// What the run does to each node alone.
+/// Simulates a separate run for each node.
 pub fn each(snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> DrainPreflights {
     let (mut rows, mut findings, mut not_assessed) = (Vec::new(), Vec::new(), BTreeSet::new());
     for node in &asked.request.nodes {
@@ -108,7 +111,7 @@ pub fn each(snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> DrainP
     }
 }
 
-/// The old nodes like which new ones are made before the first one is drained.
+/// Returns the nodes whose replacements are created before the first drain.
 fn first_new_nodes(snapshot: &Snapshot, asked: &Asked<'_>) -> Vec<String> {
     match asked.drainer.new_node {
         NewNode::AllFirst => asked.request.nodes.clone(),
@@ -116,16 +119,16 @@ fn first_new_nodes(snapshot: &Snapshot, asked: &Asked<'_>) -> Vec<String> {
     }
 }
 
-/// The drain of some nodes at a time.
+/// The drain of one batch of nodes.
 #[derive(Debug)]
 struct Turn {
     nodes: Vec<String>,
     document: DrainPreflight,
-    /// Whether it does not come to its end, or may not.
+    /// How certain it is that the drain does not finish, or `None` if it finishes.
     end: Option<Certainty>,
-    /// The pods that are deleted though they may not go.
+    /// Pods that the drainer deletes although their eviction is blocked.
     forced: Vec<EvictionRow>,
-    /// What goes down, and until when.
+    /// Workloads that go down, and for how long.
     downtime: Vec<Downtime>,
 }
 
@@ -136,7 +139,7 @@ struct Run<'a> {
     arena: &'a Arena<Snapshot>,
     start: &'a Snapshot,
     now: Snapshot,
-    /// The old nodes like which there are new ones.
+    /// Old nodes for which a replacement has been added.
     made: Vec<String>,
 }
 
@@ -191,7 +194,7 @@ impl<'a> Run<'a> {
         let untouched = self.now.clone();
         if !drainer.cordons_all {
             let comes = matches!(drainer.new_node, NewNode::First | NewNode::WhenPending);
-            // One that comes back leaves the new one to the next.
+            // If old nodes return to service, later turns reuse the first turn's extra nodes.
             if comes && (goes || self.made.is_empty()) {
                 self.add_nodes_like(nodes);
             }
@@ -216,7 +219,7 @@ impl<'a> Run<'a> {
             forced: Vec::new(),
         };
         match (end, drainer.end) {
-            // Pods that are killed all go together, even if their PDB would let them go in turn.
+            // Killed pods all stop at once, even if their PDB would allow evicting them one by one.
             (_, End::Breaks) if end.is_some() || drainer.pods == Pods::Killed => {
                 let stays = |row: &&EvictionRow| matches!(row.action, Action::Stuck | Action::Fail);
                 turn.forced = turn.document.evictions.iter().filter(stays).cloned().collect();
@@ -242,7 +245,7 @@ impl<'a> Run<'a> {
         request.flags.disable_eviction = forced;
         request.flags.in_parallel = nodes.len() > 1;
         if forced {
-            // Those that it waited for go, too.
+            // A forced drain also deletes the pods that the drainer was waiting for.
             request.flags.unlike_kubectl = None;
         }
         if forced || self.asked.drainer.pods == Pods::Killed {
@@ -253,7 +256,7 @@ impl<'a> Run<'a> {
         (document, after.into_iter().next())
     }
 
-    /// The cluster once these nodes are done.
+    /// Advances the simulated cluster to its state after the turn of `nodes`.
     fn go_on(&mut self, before: Before<'a>, after: Option<Changes>, nodes: &[String]) {
         let next = match after {
             Some(changes) => changes.make(before, self.arena),
@@ -267,7 +270,7 @@ impl<'a> Run<'a> {
                 let before = Before::new(self.arena.alloc(self.now.clone()));
                 self.now = remediation::at_rest(before, self.arena).snapshot().clone();
             } else if self.asked.drainer.cordons_all {
-                // In the end there is one like each.
+                // Every old node has a replacement by the end of the run.
                 let missing = self.asked.request.nodes.iter();
                 let missing = missing.filter(|node| !self.made.contains(node));
                 let next: Vec<String> = missing.take(nodes.len()).cloned().collect();

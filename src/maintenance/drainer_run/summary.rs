@@ -1,4 +1,4 @@
-//! What comes of a run, in one document.
+//! Builds the `DrainerRun` document from the turns of a simulated run.
 
 use std::collections::BTreeSet;
 
@@ -26,7 +26,7 @@ use crate::simulation::before::Before;
 use crate::simulation::successor::first_name;
 use crate::text::shell::shell_quote;
 
-/// Up to so many nodes more are tried where pods stay Pending.
+/// Maximum number of extra nodes to try when pods stay Pending.
 const MORE: usize = 5;
 
 /// The cluster before and after the run.
@@ -34,13 +34,13 @@ pub(super) struct End<'a> {
     pub snapshot: &'a Snapshot,
     pub found: &'a Found<'a>,
     pub now: &'a Snapshot,
-    /// Whether the run stops at the first node that stops it even if it begins there.
+    /// Whether the first blocking turn would also block if the drainer started with it.
     pub stops_first: bool,
-    /// How many nodes there are more for a while.
+    /// Number of temporary surge nodes.
     pub extra_nodes: usize,
 }
 
-/// The budgets for whose sake it does not begin.
+/// Returns the PDBs that make the drainer refuse to start.
 pub(super) fn refusing<'a>(
     snapshot: &'a Snapshot,
     asked: &Asked<'_>,
@@ -57,7 +57,7 @@ pub(super) fn refusing<'a>(
     snapshot.budgets.seen().iter().filter(refuses).collect()
 }
 
-/// The document of a run.
+/// Merges the turns of a run into one document.
 pub(super) fn document(
     asked: &Asked<'_>,
     turns: Vec<Turn>,
@@ -134,7 +134,7 @@ pub(super) fn document(
         more_nodes,
         steps: turns.iter().map(step).collect(),
         losses: turns.iter().flat_map(|turn| turn.document.losses.clone()).collect(),
-        // A setting that passes budgets would cost more data.
+        // Suggest no settings if data is lost: one that bypasses PDBs would lose even more.
         settings: match first.filter(|_| held && lost.is_empty()) {
             Some(_) => {
                 drainer.settings.iter().map(|setting| told(asked, setting, &stopped, end)).collect()
@@ -149,7 +149,7 @@ pub(super) fn document(
     }
 }
 
-/// Adds what is supposed of the drainer, where nothing tells it.
+/// Adds assumptions about drainer behavior that is neither documented nor visible in the cluster.
 fn with_open(drainer: &Drainer, mut header: Header) -> Header {
     let supposed = drainer.open.iter().map(|what| Assumed {
         what: format!("{}: {what}", drainer.title),
@@ -174,7 +174,7 @@ fn step(turn: &Turn) -> RunStep {
     }
 }
 
-/// How the run ends.
+/// Returns the outcome of the whole run and of each node.
 fn result(
     drainer: &Drainer,
     turns: &[Turn],
@@ -216,7 +216,7 @@ fn result(
     DrainResult { outcome, certainty, why, per_node }
 }
 
-/// For how many minutes it waits for pods that may not go, in all.
+/// Returns the total number of minutes that the drainer waits for blocked pods.
 fn waits(drainer: &Drainer, turns: &[Turn], start: &Snapshot) -> Span {
     let patience = drainer.patience.and_then(|minutes| i64::try_from(minutes).ok()).unwrap_or(0);
     let was_there = |row: &EvictionRow| {
@@ -224,7 +224,7 @@ fn waits(drainer: &Drainer, turns: &[Turn], start: &Snapshot) -> Span {
         pod.is_some_and(|pod| pod.node() == Some(row.node.as_str()))
     };
     let least = turns.iter().filter(|turn| turn.forced.iter().any(was_there)).count();
-    // Where pods may go to a node whose turn is still to come, they are waited for again.
+    // A replacement can land on a node that is drained later, where the drainer waits for it again.
     let most = match turns.iter().any(|turn| !turn.forced.is_empty()) {
         true if !drainer.cordons_all => turns.len(),
         _ => least,
@@ -235,15 +235,15 @@ fn waits(drainer: &Drainer, turns: &[Turn], start: &Snapshot) -> Span {
     }
 }
 
-/// How many evictions concern a pod that has moved before.
+/// Counts the evictions of pods that already moved earlier in the run.
 fn moved_again(turns: &[Turn]) -> usize {
     let mut known = BTreeSet::new();
     let rows = turns.iter().flat_map(|turn| turn.document.gone());
     rows.filter(|row| !known.insert((&row.namespace, row.first_name()))).count()
 }
 
-/// How many nodes a run replaces, and by which label they are chosen, where only some of them were
-/// asked about.
+/// Returns the size and label selector of the node pool, if the drainer replaces whole pools and
+/// the request names only part of one.
 fn whole_pool(asked: &Asked<'_>, snapshot: &Snapshot) -> Option<(usize, String)> {
     let label = asked.drainer.pool.filter(|_| asked.drainer.replaces_pools())?;
     let first = snapshot.nodes.find("", asked.request.nodes.first()?)?;
@@ -253,7 +253,7 @@ fn whole_pool(asked: &Asked<'_>, snapshot: &Snapshot) -> Option<(usize, String)>
     (all > asked.request.nodes.len()).then(|| (all, format!("{label}={pool}")))
 }
 
-/// The DaemonSets whose pods go, too, as they do not tolerate Karpenter's taint.
+/// Returns the DaemonSets whose pods are also evicted, as they do not tolerate Karpenter's taint.
 fn daemon_sets(asked: &Asked<'_>, snapshot: &Snapshot) -> Vec<String> {
     if asked.drainer.pods != Pods::Karpenter {
         return Vec::new();
@@ -286,7 +286,7 @@ fn refusal(drainer: &Drainer, budget: &PodDisruptionBudget) -> Finding {
     .so(format!("{} does not begin", drainer.title))
 }
 
-/// That data ends with the disk of an old node.
+/// Builds the finding for a claim whose data is lost with the old node's disk.
 fn lost_data(drainer: &Drainer, claim: &LocalClaim) -> Finding {
     let (severity, certainty) = match claim.alone {
         true => (Severity::Unsafe, Certainty::Certain),
@@ -308,7 +308,7 @@ fn lost_data(drainer: &Drainer, claim: &LocalClaim) -> Finding {
         ))
 }
 
-/// That a pod is deleted past its budgets.
+/// Builds the finding for a pod that is deleted despite a PDB or `karpenter.sh/do-not-disrupt`.
 fn forced(drainer: &Drainer, pod: &ForcedPod) -> Finding {
     let after = match drainer.waits() {
         Some(time) if drainer.patience != Some(0) => format!(" after {time}"),
@@ -320,7 +320,7 @@ fn forced(drainer: &Drainer, pod: &ForcedPod) -> Finding {
             object("PodDisruptionBudget", &pod.namespace, budget),
             format!("{} is deleted despite PDB {budget}{after}", pod.pod),
         ),
-        // Only Karpenter waits for pods without one.
+        // Only Karpenter waits for pods that have no PDB.
         None => (
             Code::PodAwaited,
             object("Pod", &pod.namespace, &pod.pod),
@@ -332,7 +332,7 @@ fn forced(drainer: &Drainer, pod: &ForcedPod) -> Finding {
         .so(format!("{} does not wait any longer, and goes on", drainer.title))
 }
 
-/// The finding without advice that needs the node, if the drainer deletes it.
+/// Copies a finding, replacing advice that needs the node back if the drainer deletes the node.
 fn advised(asked: &Asked<'_>, finding: &Finding) -> Finding {
     let mut finding = finding.clone();
     if asked.drainer.old_node == OldNode::Gone && finding.remedy.helps == Helps::After {
@@ -341,7 +341,8 @@ fn advised(asked: &Asked<'_>, finding: &Finding) -> Finding {
     finding
 }
 
-/// The pods that find no node in the end, and how many nodes more they need, if that helps.
+/// Returns the pods that the run leaves Pending, and how many extra nodes they need if adding nodes
+/// helps.
 fn pending(asked: &Asked<'_>, end: &End<'_>) -> (Vec<String>, Option<usize>) {
     let waits = |pod: &&Pod| pod.node().is_none() && !pod.finished();
     let before = |pod: &Pod| {
@@ -374,7 +375,7 @@ fn pending(asked: &Asked<'_>, end: &End<'_>) -> (Vec<String>, Option<usize>) {
     (pending, Some(best.1).filter(|number| *number > 0))
 }
 
-/// A setting of the drainer, for these nodes.
+/// Describes a drainer setting, filling in the placeholders of its command for these nodes.
 fn told(asked: &Asked<'_>, setting: &Setting, stopped: &[&Turn], end: &End<'_>) -> SettingInfo {
     let stop = stopped.first().and_then(|turn| turn.nodes.first());
     let name = stop.or(asked.request.nodes.first()).map_or("", String::as_str);
@@ -393,14 +394,15 @@ fn told(asked: &Asked<'_>, setting: &Setting, stopped: &[&Turn], end: &End<'_>) 
     let mut words = Vec::new();
     for word in setting.command.split_whitespace() {
         words.push(filled(word));
-        // kubectl takes all nodes in one command.
+        // kubectl accepts several nodes in one command.
         if word == "{node}" && words[0] == "kubectl" {
             words.extend(stopped.iter().flat_map(|turn| &turn.nodes).skip(1).cloned());
         }
     }
     let command = match words.as_slice() {
         [] => None,
-        // That of another cluster is not reached with these flags.
+        // A command with its own `--context` targets another cluster, so the user's connection
+        // flags do not apply to it.
         [program, rest @ ..] if program == "kubectl" && !setting.command.contains("--context") => {
             Some(asked.request.kubectl.line(rest))
         }

@@ -1,4 +1,5 @@
-//! What to type before a run, so that it goes through: each change is tried on the whole run.
+//! Searches for commands to run beforehand so that a drainer's run finishes. Fixes are found node
+//! by node, then verified by simulating the whole run again.
 
 use std::collections::BTreeSet;
 
@@ -22,13 +23,13 @@ use crate::remediation::{self, what_if};
 
 use crate::maintenance::drainer_run::Asked;
 
-/// The whole run is tried so often: a change may bring to light what stopped it later.
+/// Maximum number of search rounds. Fixing one blocker can reveal another later in the run.
 const TRIES: usize = 3;
 
-/// With more nodes that stop the run the search takes too long.
+/// Maximum number of nodes to search a fix for. With more, the search takes too long.
 const MOST: usize = 50;
 
-/// Adds the way out, or what makes one impossible.
+/// Adds a remediation plan to `run`, or the reasons why there is none.
 pub(super) fn add(run: &mut DrainerRun, snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) {
     let (steps, before, after, costs, interrupted) = Default::default();
     let start = Tried {
@@ -67,25 +68,26 @@ pub(super) fn add(run: &mut DrainerRun, snapshot: &Snapshot, found: &Found<'_>, 
     });
 }
 
-/// Commands, and what the run does once they were typed.
+/// A candidate plan, with the cluster and the simulated run that result from it.
 #[derive(Clone)]
 struct Tried {
     steps: Vec<String>,
     before: Vec<Command>,
     after: Vec<Command>,
-    /// What the commands themselves take down or give up, which the run no longer shows.
+    /// Downtime and risks caused by the commands themselves, which the resulting run does not show.
     costs: Vec<Downtime>,
-    /// The workloads of pods that the drainer would have waited for.
+    /// Workloads whose pods the plan interrupts because the drainer would wait for them.
     interrupted: BTreeSet<WorkloadKey>,
     cluster: Snapshot,
     run: DrainerRun,
 }
 
 impl Tried {
-    /// With what lets the run finish.
+    /// Extends the plan until the run finishes.
     ///
     /// # Errors
-    /// What makes that impossible.
+    ///
+    /// Returns the obstacles if no such plan is found.
     fn until_it_finishes(
         mut self,
         found: &Found<'_>,
@@ -110,7 +112,8 @@ impl Tried {
                 }
             }
             if self.before.len() == lines {
-                // Each node drains alone: what the run itself leaves behind stops it.
+                // Each node can be drained on its own, so the run is blocked by the effects of its
+                // earlier turns.
                 return Err(vec![self.run.drain.why.into()]);
             }
             self.run = crate::maintenance::drainer_run::assess(
@@ -122,7 +125,8 @@ impl Tried {
         if stops_at(&self.run, &self.cluster).is_empty() { Ok(self) } else { Err(Vec::new()) }
     }
 
-    /// With what keeps workloads from going down, where that helps; and why others go down.
+    /// Extends the plan with changes that reduce downtime, if there are any. Also returns the
+    /// reasons for the remaining downtime.
     fn with_less_downtime(self, found: &Found<'_>, asked: &Asked<'_>) -> (Self, Vec<Hindrance>) {
         let steps = self.run.steps.iter().filter(|step| !step.downtime.is_empty());
         let nodes: Vec<&String> = steps.flat_map(|step| &step.nodes).collect();
@@ -153,10 +157,12 @@ impl Tried {
         (self, reasons)
     }
 
-    /// Adds a way that lets go of pods of these workloads, which the drainer waits for.
+    /// Adds a plan that interrupts the pods of `workloads` that the drainer is waiting for.
     ///
     /// # Errors
-    /// One of them held up another node before. Its next pod would, too, and has no name yet.
+    ///
+    /// Fails if one of the workloads already blocked another node. Its replacement pod would block
+    /// the run too, and no command can name that pod yet.
     fn interrupt(
         &mut self,
         way: Way,
@@ -174,14 +180,14 @@ impl Tried {
         self.change(way)
     }
 
-    /// Adds the commands of a way, and makes its changes.
+    /// Appends the commands of `way` and applies them to the simulated cluster.
     fn change(&mut self, way: Way) -> Result<(), Vec<Hindrance>> {
         extended(&mut self.steps, way.steps);
         let quorums = way.downtime.into_iter().filter(|down| down.fate == Fate::MayLoseQuorum);
         extended(&mut self.costs, quorums.collect());
         let before = extended(&mut self.before, way.before);
         let before = Vec::from_iter(before.iter().map(Command::to_string));
-        // What was changed last is put back first.
+        // Undo the changes in reverse order.
         let mut after = way.after;
         extended(&mut after, std::mem::take(&mut self.after));
         self.after = after;
@@ -191,14 +197,14 @@ impl Tried {
     }
 }
 
-/// Adds the lines that are not there yet, and gives them.
+/// Appends the items of `more` that are not in `lines` yet, and returns them.
 fn extended<T: Clone + PartialEq>(lines: &mut Vec<T>, more: Vec<T>) -> Vec<T> {
     let new: Vec<T> = more.into_iter().filter(|line| !lines.contains(line)).collect();
     lines.extend(new.iter().cloned());
     new
 }
 
-/// The nodes at which a pod may not go.
+/// Returns the nodes on which an eviction is blocked.
 fn stops_at(run: &DrainerRun, snapshot: &Snapshot) -> Vec<String> {
     if run.drain.outcome == DrainOutcome::Refused {
         let budgets = run.findings.iter().filter_map(|finding| {
@@ -216,19 +222,19 @@ fn stops_at(run: &DrainerRun, snapshot: &Snapshot) -> Vec<String> {
     stops.flat_map(|step| step.nodes.clone()).collect()
 }
 
-/// How the pods of a node can go.
+/// What it takes to drain one node.
 enum Past {
-    /// As it is.
+    /// The drain finishes without changes.
     Free,
-    /// With these changes.
+    /// The drain finishes after these changes.
     Way(Box<Way>),
-    /// With commands on pods of these workloads, which the drainer waits for.
+    /// The drain finishes after interrupting pods of these workloads, which the drainer waits for.
     Awaited(Box<Way>, BTreeSet<WorkloadKey>),
-    /// Not at all, for these reasons.
+    /// No fix was found, for these reasons.
     Blocked(Vec<Hindrance>),
 }
 
-/// The changes with which the pods of a node go, without its cordon.
+/// Searches for changes that let the drainer evict the pods of `node`.
 fn way_past(node: &str, snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> Past {
     let request = alone(node, asked);
     let mut alone = preflight::assess(snapshot, found, &request);
@@ -249,7 +255,7 @@ fn way_past(node: &str, snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_
     }
 }
 
-/// The drain of one node, with the drainer's habits.
+/// Builds a request to drain one node with the drainer's flags and no timeout.
 fn alone(node: &str, asked: &Asked<'_>) -> Request {
     Request {
         nodes: vec![node.to_owned()],
@@ -260,7 +266,7 @@ fn alone(node: &str, asked: &Asked<'_>) -> Request {
     }
 }
 
-/// The drainer cordons and drains the node itself.
+/// Removes the cordon, drain and uncordon from a plan, because the drainer performs them itself.
 fn by_the_drainer(mut way: Way, request: &Request) -> Way {
     let own = [Action::Cordon(request.nodes.clone()), Action::Uncordon(request.nodes.clone())];
     way.before.retain(|it| !own.contains(&it.action) && !matches!(it.action, Action::Drain(_)));
