@@ -1,8 +1,10 @@
-//! Which extended resources are accelerators, by the names of GPUStack's operator
-//! (`pkg/nodefeature/knowns.go`, `docs/modules/devices/requests.md`) and of other device plugins.
-//! What is not among them, such as a network device, is room like any other.
+//! Identifies the extended resources that are accelerators.
+//!
+//! The names come from GPUStack's operator (`pkg/nodefeature/knowns.go`,
+//! `docs/modules/devices/requests.md`) and from other device plugins. Any other extended resource,
+//! such as a network device, is treated as ordinary node capacity.
 
-/// Names of GPUStack's operator, which it offers whole, and in parts behind a suffix.
+/// Resource names that GPUStack's operator uses for whole devices. Partial devices add a suffix.
 const WHOLE: [&str; 9] = [
     "nvidia.com/gpu",
     "amd.com/gpu",
@@ -15,11 +17,11 @@ const WHOLE: [&str; 9] = [
     "alibabacloud.com/ppu",
 ];
 
-/// The suffixes that count accelerators or parts of them; others say how much of one.
+/// Suffixes of resources that count partial devices. Other suffixes measure a share of one device.
 const PARTS: [&str; 3] = [".shared", ".sliced", ".partitioned"];
 
-/// Beginnings of names that NVIDIA's and Intel's plugins give, and HAMi, whose own scheduler knows
-/// what is free (`charts/hami/values.yaml`).
+/// Resource name prefixes of the NVIDIA and Intel device plugins and of HAMi, whose own scheduler
+/// tracks free capacity (`charts/hami/values.yaml`).
 const OTHERS: [&str; 12] = [
     "nvidia.com/mig-",
     "gpu.intel.com/i915",
@@ -35,7 +37,7 @@ const OTHERS: [&str; 12] = [
     "vastaitech.com/va",
 ];
 
-/// Whether a resource counts accelerators, or parts of them.
+/// Returns whether a resource counts whole or partial accelerators.
 pub fn is_accelerator(resource: &str) -> bool {
     let of_operator = WHOLE.iter().any(|name| {
         let rest = resource.strip_prefix(name);

@@ -22,67 +22,66 @@ pub enum ComponentId {
     SnapshotController,
 }
 
-/// What the loss of a component's last replica means.
+/// The impact of losing a component's last replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Loss {
-    /// The API server calls it, and refuses requests without it.
+    /// The API server calls the component and rejects requests while it is down.
     Served,
-    /// NFD's master: node labels are not kept up.
+    /// Node labels are no longer updated (NFD master).
     FeatureLabels,
-    /// A CSI controller: claims are not provisioned; mounted volumes are not touched.
+    /// Claims are not provisioned, but mounted volumes keep working (CSI controllers).
     Storage,
-    /// Nothing that is missed soon.
+    /// No short-term impact.
     Housekeeping,
 }
 
-/// A component, as data.
+/// Static description of a component, including its keys in the chart's values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Component {
-    /// Which.
+    /// The component being described.
     pub id: ComponentId,
-    /// Its name for people, within a sentence.
+    /// Display name, for use inside a sentence.
     pub title: &'static str,
-    /// What the loss of its last replica means.
+    /// The impact of losing its last replica.
     pub loss: Loss,
-    /// Values key of the replicas.
+    /// Values key of the replica count.
     pub replicas_key: &'static str,
-    /// Values key of its budget, and the name of the switch below it; `None` where the chart has no
-    /// budget for it.
+    /// Values key of its PDB, and the name of the nested field that enables it. `None` if the chart
+    /// has no PDB for this component.
     pub budget: Option<(&'static str, &'static str)>,
-    /// Values key of its spread constraints; `None` where the chart renders none.
+    /// Values key of its topology spread constraints, if the chart renders any.
     pub spread_key: Option<&'static str>,
-    /// Values key of its affinity; `None` where the chart renders none.
+    /// Values key of its affinity, if the chart renders one.
     pub affinity_key: Option<&'static str>,
-    /// Values key of its rollout strategy's type; `None` where the chart has none.
+    /// Values key of its rollout strategy type, if the chart has one.
     pub strategy_key: Option<&'static str>,
     /// Values key of its tolerations.
     pub tolerations_key: &'static str,
-    /// Values key of the port that its liveness probe binds on the node; `None` where it binds
-    /// none.
+    /// Values key of the host port that its liveness probe binds, if it binds one.
     pub health_port_key: Option<&'static str>,
 }
 
-/// An election that a component's replicas take part in.
+/// A leader election among a component's replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Election {
-    /// What of the component is led, such as `csi-provisioner`.
+    /// The part of the component that elects a leader, such as `csi-provisioner`.
     pub of: &'static str,
     /// Name of the lease.
     pub lease: String,
     /// Namespace of the lease.
     pub namespace: String,
-    /// Seconds that a standby waits after the last renewal it saw.
+    /// Seconds that a standby waits after the last renewal it observed.
     pub duration_seconds: i64,
-    /// Seconds in which the leader must have renewed.
+    /// Seconds within which the leader must renew the lease.
     pub renew_seconds: i64,
-    /// Seconds between two tries.
+    /// Seconds between attempts to acquire or renew the lease.
     pub retry_seconds: i64,
-    /// Whether a leader that ends cleanly empties the holder.
+    /// Whether the leader clears the holder identity on a clean shutdown.
     pub released_on_exit: bool,
-    /// What the holder identity is made of.
+    /// Format of the holder identity.
     pub holder: HolderForm,
-    /// Kind of the object that is locked: `Lease`, or by an argument `ConfigMap` or `Endpoints`,
-    /// which hold no lease.
+    /// Kind of the lock object. It is `Lease` unless a flag selects `ConfigMap` or `Endpoints`, in
+    /// which case no Lease exists.
     pub lock: &'static str,
 }
 
@@ -98,7 +97,7 @@ impl ComponentId {
         Self::SnapshotController,
     ];
 
-    /// The component's data: what the chart's templates render, by its values.
+    /// Returns the component's description, which mirrors the chart's templates and values.
     pub const fn info(self) -> Component {
         match self {
             Self::Worker => Component {
@@ -173,7 +172,7 @@ impl ComponentId {
                 tolerations_key: "csi-driver-s3.controller.tolerations",
                 health_port_key: None,
             },
-            // It shares the NFS controller's placement keys.
+            // The snapshot controller shares the NFS controller's placement keys.
             Self::SnapshotController => Component {
                 id: self,
                 title: "the CSI snapshot controller",
@@ -189,8 +188,8 @@ impl ComponentId {
         }
     }
 
-    /// The component that a Deployment runs, told by the labels of its pods, which the subcharts
-    /// keep whatever the release is called; it says nothing on whose it is.
+    /// Identifies the component that a Deployment runs from its pod labels, which the subcharts set
+    /// regardless of the release name. A match does not imply that it belongs to GPUStack.
     pub fn of(deployment: &Deployment) -> Option<Self> {
         let pods = &deployment.spec.template.metadata.labels;
         let is = |key: &str, value: &str| pods.text(key) == Some(value);
@@ -211,7 +210,8 @@ impl ComponentId {
                 _ => None,
             };
         }
-        // The snapshot controller comes with the NFS driver's chart and may carry its name.
+        // Match the snapshot controller first: it ships in the NFS driver's chart and may carry
+        // that chart's name label.
         match (pods.text("app"), pods.text(NAME)) {
             (Some("snapshot-controller"), _) => Some(Self::SnapshotController),
             (Some("csi-nfs-controller"), _) | (_, Some("csi-driver-nfs")) => {
@@ -222,12 +222,12 @@ impl ComponentId {
         }
     }
 
-    /// The elections that the Deployment's replicas take part in; none where its arguments switch
-    /// them off.
+    /// Returns the leader elections that the Deployment's replicas take part in, except those
+    /// disabled by container arguments.
     ///
-    /// The lease lies in the Deployment's namespace unless an argument moves it. Kueue's own
-    /// configuration file, which could switch its election off, is not read. The seconds are the
-    /// programs' defaults; a lease's record tells its own.
+    /// The lease is in the Deployment's namespace unless an argument overrides it. Kueue's
+    /// configuration file, which could disable its election, is not read. Durations are the
+    /// programs' defaults; the Lease object records its actual duration.
     pub fn elections(self, deployment: &Deployment) -> Vec<Election> {
         let namespace = deployment.metadata.namespace.as_str();
         let on_host = deployment.spec.template.spec.host_network;
@@ -245,8 +245,7 @@ impl ComponentId {
             holder,
             lock: lock(deployment, of),
         };
-        // A process that takes its host name is called by its node where it shares the node's
-        // network.
+        // Holder identities use the hostname, which is the node's name under `hostNetwork`.
         let named = if on_host { HolderForm::NodeAndUuid } else { HolderForm::PodAndUuid };
         let bare = if on_host { HolderForm::SanitizedNode } else { HolderForm::Pod };
         let elects = |container| {
@@ -313,8 +312,10 @@ impl ComponentId {
     }
 }
 
-/// Kind of the object by which a container's replicas elect. Programs of before 2021 locked others,
-/// and some flags still choose; what locks a Lease too (`configmapsleases`) is told by the Lease.
+/// Returns the kind of object that a container uses as its leader election lock.
+///
+/// Programs from before 2021 locked other kinds than Lease, and some flags still select those.
+/// Combined locks (`configmapsleases`) also hold a Lease, so they are reported as `Lease`.
 fn lock(deployment: &Deployment, container: &str) -> &'static str {
     let flags = ["leader-elect-resource-lock", "leader-election-type"];
     let names = |container| flags.iter().find_map(|flag| argument(deployment, container, flag));
@@ -327,17 +328,17 @@ fn lock(deployment: &Deployment, container: &str) -> &'static str {
     }
 }
 
-/// Label of the application that an object is a part of.
+/// Label that names the higher-level application an object belongs to.
 pub const PART_OF: &str = "app.kubernetes.io/part-of";
-/// Label of the component.
+/// Label that names the component.
 pub const COMPONENT: &str = "app.kubernetes.io/component";
-/// Label of the application's name.
+/// Label that names the application.
 pub const NAME: &str = "app.kubernetes.io/name";
-/// Label of the release.
+/// Label that names the Helm release.
 pub const INSTANCE: &str = "app.kubernetes.io/instance";
 
-/// The value of a flag in the arguments of the containers, or of the one named: `true` for a flag
-/// without one.
+/// Returns a flag's value from the named container, or from any container if none is named. A flag
+/// without a value yields `true`.
 fn argument<'a>(
     deployment: &'a Deployment,
     container: Option<&str>,

@@ -1,4 +1,4 @@
-//! Finding the install.
+//! Discovers GPUStack installations in a snapshot.
 
 use std::collections::BTreeSet;
 
@@ -9,59 +9,58 @@ use super::components::{COMPONENT, ComponentId, INSTANCE, PART_OF};
 use super::serving;
 use super::setting::{CARRIED_BELOW, Home, version};
 
-/// The release that a worker makes by itself for the components, where no chart release holds them.
+/// The release that the worker creates for the other components if no chart release includes them.
 const OWN_RELEASE: &str = "gpustack-operator-device-manager";
-/// Where an install lies unless somebody chose otherwise.
+/// Default namespace of an installation.
 pub const DEFAULT_NAMESPACE: &str = "gpustack-system";
-/// Label of the chart, with its version.
+/// Label that holds the chart's name and version.
 const CHART: &str = "helm.sh/chart";
-/// Label of the Service that stands for workers outside the cluster.
+/// Label on the Service that represents workers running outside the cluster.
 const FAKE_ROUTING: &str = "gpustack.ai/fake-routing";
 
-/// How the worker came to be.
+/// How the worker was deployed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Mode {
     /// The operator chart, with all components in one release.
     Chart,
-    /// GPUStack's server renders the worker, and the worker installs the rest: no values can be
-    /// set.
+    /// GPUStack's server renders the worker, which installs the rest. No Helm values can be set.
     Image,
-    /// The worker runs outside the cluster and is called by its address.
+    /// The worker runs outside the cluster and is called by URL.
     Outside,
 }
 
-/// An install of GPUStack's operator, or of GPUStack's own chart without it.
+/// An installation of GPUStack's operator, or of GPUStack's own chart without the operator.
 #[derive(Clone, Debug)]
 pub struct Install<'a> {
     /// Helm release.
     pub release: &'a str,
-    /// Namespace: the worker's, else Kueue's.
+    /// The worker's namespace, or Kueue's if there is no worker.
     pub namespace: &'a str,
-    /// Version of the operator chart, where a label tells.
+    /// Version of the operator chart, if a label records it.
     pub chart_version: Option<String>,
-    /// How the worker came to be.
+    /// How the worker was deployed.
     pub mode: Mode,
-    /// Whether the release is of GPUStack's own chart, which carries the operator's.
+    /// Whether the release is of GPUStack's own chart, which has the operator chart as a subchart.
     pub carried: bool,
     /// The components that run as Deployments, in the order of [`ComponentId::ALL`].
     pub components: Vec<(ComponentId, &'a Deployment)>,
 }
 
-/// What was found.
+/// The result of searching for installations.
 #[derive(Clone, Debug)]
 pub enum Found<'a> {
-    /// One install.
+    /// Exactly one installation.
     One(Install<'a>),
-    /// None, and it would have been seen.
+    /// No installation, and enough was read to be sure of that.
     None,
-    /// Several, sorted by namespace and release.
+    /// Several installations, sorted by namespace and release.
     Several(Vec<Install<'a>>),
-    /// It cannot be told.
+    /// The objects needed to decide were not read.
     Unknown(NotRead),
 }
 
 impl<'a> Found<'a> {
-    /// The install, if there is one to speak of.
+    /// Returns the installation if exactly one was found.
     pub fn one(&self) -> Option<&Install<'a>> {
         match self {
             Self::One(install) => Some(install),
@@ -70,14 +69,15 @@ impl<'a> Found<'a> {
     }
 }
 
-/// Finds installs by their labels, narrowed down to a release and a namespace where given.
+/// Finds installations by their labels, optionally filtered by release and namespace.
 ///
-/// An install is known by its worker, by the DaemonSets of the operator chart, or by the release
-/// that a worker makes by itself. A Kueue, an NFD or a CSI driver alone is somebody's own. The
-/// others count by the release's label, and only in the install's namespace or where no other
-/// install of that release lies, as `namespaceOverride` moves the worker and leaves them.
+/// An installation is identified by its worker, by the operator chart's DaemonSets, or by the
+/// release that the worker creates. A standalone Kueue, NFD or CSI driver is not an installation.
+/// Those components are matched by release label. They must be in the installation's namespace
+/// unless no other installation could own them, because `namespaceOverride` moves only the worker.
 ///
-/// Without a namespace, all Deployments must have been read; with one, those of the namespace.
+/// Requires the Deployments of the given namespace to have been read, or all Deployments if no
+/// namespace is given.
 pub fn find<'a>(
     snapshot: &'a Snapshot,
     release: Option<&str>,
@@ -110,7 +110,7 @@ pub fn find<'a>(
     }
 }
 
-/// GPUStack's own chart without the operator: a server, and what stands beside it.
+/// Finds GPUStack's own chart installed without the operator: the server and its companions.
 fn own_chart(snapshot: &Snapshot) -> Option<Install<'_>> {
     let (release, namespace) = serving::release(snapshot)?;
     let components = Vec::new();
@@ -134,7 +134,7 @@ fn installs(snapshot: &Snapshot) -> Vec<Install<'_>> {
     let outside = called_by_address(snapshot)
         || snapshot.services.seen().iter().any(|service| fake(&service.metadata));
 
-    // By namespace and release: what tells that an install is there.
+    // The namespace and release of each installation that there is evidence for.
     let mut anchors: BTreeSet<(&str, &str)> = BTreeSet::new();
     for (_, deployment) in deployments.iter().filter(|(id, _)| *id == ComponentId::Worker) {
         anchors.insert((&deployment.metadata.namespace, release_of_worker(deployment)));
@@ -152,7 +152,8 @@ fn installs(snapshot: &Snapshot) -> Vec<Install<'_>> {
         .map(|meta| (meta.namespace.as_str(), meta.labels.text(INSTANCE).unwrap_or(OWN_RELEASE)))
         .collect();
     for (namespace, release) in rest {
-        // Before the subcharts, a worker made its components' release beside its own.
+        // Before the chart had subcharts, the worker installed the components as a second release
+        // in its namespace. That is not a separate installation.
         if !anchors.iter().any(|anchor| anchor.1 == release || anchor.0 == namespace) {
             anchors.insert((namespace, release));
         }
@@ -178,7 +179,7 @@ fn installs(snapshot: &Snapshot) -> Vec<Install<'_>> {
     installs
 }
 
-/// Whether something of the release is of GPUStack's own chart.
+/// Returns whether any object of the release was rendered by GPUStack's own chart.
 fn beside_gpustack(snapshot: &Snapshot, install: &Install<'_>) -> bool {
     let sets = snapshot.stateful_sets.seen().iter().map(|set| &set.metadata);
     let daemons = snapshot.daemon_sets.seen().iter().map(|set| &set.metadata);
@@ -207,7 +208,7 @@ fn assemble<'a>(
                 (ComponentId::Worker, _) => here && release_of_worker(deployment) == release,
                 (_, Some(instance)) if here => instance == release || instance == OWN_RELEASE,
                 (_, Some(instance)) => instance == release && alone && !elsewhere,
-                // Not every template labels what it renders.
+                // Some templates do not set the release label.
                 (_, None) => here,
             }
         })
@@ -233,9 +234,11 @@ fn assemble<'a>(
     Install { release, namespace, chart_version, mode, carried, components }
 }
 
-/// Whether GPUStack's own chart carries the chart that rendered the worker, as its name tells:
-/// there the operator's chart is called `operator`, and both put the release before their name
-/// unless it has that name in it (`gpustack-operator.fullname` in the chart's `_helpers.tpl`).
+/// Returns whether the worker's name shows that the operator chart was installed as a subchart of
+/// GPUStack's own chart.
+///
+/// As a subchart it is named `operator`. In both cases the release name is prepended to the chart
+/// name unless it already contains it (`gpustack-operator.fullname` in the chart's `_helpers.tpl`).
 fn carried(worker: &Deployment, release: &str) -> bool {
     let named = |chart: &str| match release.contains(chart) {
         true => format!("{release}-worker"),
@@ -245,8 +248,8 @@ fn carried(worker: &Deployment, release: &str) -> bool {
     *name == named("operator") && *name != named("gpustack-operator")
 }
 
-/// Whether GPUStack's server or a Job of its chart rendered the worker, as its component label tells,
-/// or that nothing on it is Helm's.
+/// Returns whether GPUStack's server, or a Job of its chart, rendered the worker. The evidence is
+/// the component label, or the absence of any Helm metadata.
 fn rendered(worker: &Deployment) -> bool {
     let (own, pods) = (&worker.metadata, &worker.spec.template.metadata);
     let chart = own.labels.text(CHART).or_else(|| pods.labels.text(CHART));
@@ -256,7 +259,7 @@ fn rendered(worker: &Deployment) -> bool {
             && own.annotations.text("meta.helm.sh/release-name").is_none()
 }
 
-/// The release that a worker's components are in.
+/// Returns the release that contains the worker's components.
 fn release_of_worker(worker: &Deployment) -> &str {
     match instance(worker) {
         _ if rendered(worker) => OWN_RELEASE,
@@ -269,8 +272,8 @@ fn release_of_worker(worker: &Deployment) -> &str {
     }
 }
 
-/// The release, by the label of the object or of its pods: the S3 driver's Deployment itself has
-/// none.
+/// Returns the release label of the Deployment, falling back to its pod template because the S3
+/// driver's Deployment has no such label.
 fn instance(deployment: &Deployment) -> Option<&str> {
     deployment
         .metadata
@@ -283,8 +286,8 @@ fn fake(meta: &Meta) -> bool {
     meta.labels.text(FAKE_ROUTING) == Some("true")
 }
 
-/// Whether a webhook of the worker's is called by an address: the sign of a worker outside the
-/// cluster.
+/// Returns whether any of the worker's webhooks is called by URL, which indicates that the worker
+/// runs outside the cluster.
 pub fn called_by_address(snapshot: &Snapshot) -> bool {
     let configurations =
         snapshot.mutating_webhooks.seen().iter().chain(snapshot.validating_webhooks.seen());
@@ -297,25 +300,25 @@ pub fn called_by_address(snapshot: &Snapshot) -> bool {
 }
 
 impl<'a> Install<'a> {
-    /// Where its values are set; `None` where none reach it.
+    /// Returns where this installation's Helm values are set, or `None` if values do not apply.
     pub fn home(&self) -> Option<Home> {
         let below = if self.carried { CARRIED_BELOW } else { "" };
         let version = self.chart_version.as_deref().and_then(version);
         (self.mode == Mode::Chart).then_some(Home { below, version })
     }
 
-    /// Whether a server in another cluster installed the chart here
+    /// Returns whether a GPUStack server in another cluster installed the chart here
     /// (`gpustack/k8s/values.py`, `_merge_helm_values`).
     pub fn registered(&self, snapshot: &Snapshot) -> bool {
         self.carried && serving::release(snapshot).is_none()
     }
 
-    /// The Deployment of a component, if the install has it.
+    /// Returns the Deployment of a component, if the installation has it.
     pub fn component(&self, id: ComponentId) -> Option<&'a Deployment> {
         self.components.iter().find(|(found, _)| *found == id).map(|(_, deployment)| *deployment)
     }
 
-    /// The component that the Deployment is in this install.
+    /// Returns the component of this installation that the named Deployment runs.
     pub fn component_of(&self, namespace: &str, name: &str) -> Option<ComponentId> {
         self.components
             .iter()
@@ -325,7 +328,7 @@ impl<'a> Install<'a> {
             .map(|(id, _)| *id)
     }
 
-    /// Whether the install, or a component of it, lies in the namespace.
+    /// Returns whether the installation or any of its components is in the namespace.
     pub fn lies_in(&self, namespace: &str) -> bool {
         self.namespace == namespace
             || self
@@ -335,9 +338,8 @@ impl<'a> Install<'a> {
     }
 }
 
-/// Whether the Service is the one by which the API server reaches the install's Kueue (its webhooks
-/// and conversion, not its visibility API) or its worker: by its name, or because it selects their
-/// pods.
+/// Returns whether the API server uses this Service to reach the installation's worker or Kueue
+/// (for webhooks and conversion, not the visibility API). Matches by name or by pod selector.
 pub fn is_kueue_or_worker_service(
     snapshot: &Snapshot,
     install: &Install<'_>,
@@ -360,7 +362,7 @@ pub fn is_kueue_or_worker_service(
     let Some(service) = snapshot.services.find(namespace, name) else {
         return false;
     };
-    // The API server calls neither of these on behalf of a write.
+    // The API server calls neither of these Services while handling a write.
     if name.contains("visibility") || name.contains("metrics") {
         return false;
     }
@@ -377,7 +379,7 @@ pub fn is_kueue_or_worker_service(
             })
 }
 
-/// Whether a webhook configuration of this name is the worker's.
+/// Returns whether the named webhook configuration belongs to the worker.
 pub fn is_worker_configuration(name: &str) -> bool {
     matches!(name, "gpustack-worker-mutation" | "gpustack-worker-validation")
 }

@@ -1,31 +1,32 @@
-//! Models that GPUStack serves as pods without a controller, and who starts them again.
+//! Model pods that GPUStack runs without a controller, and how they are recreated.
 //!
-//! GPUStack's worker, a pod of a DaemonSet, makes a pod for each instance of a model on its own node
-//! (`gpustack_runtime/deployer/kuberentes.py`, `_create_pod`). Once that pod is gone it makes it
-//! again there, under the same name and past the scheduler (`gpustack/worker/serve_manager.py`).
+//! GPUStack's worker is a DaemonSet pod that creates a pod for each model instance on its node
+//! (`gpustack_runtime/deployer/kuberentes.py`, `_create_pod`). When that pod is deleted, the worker
+//! recreates it on the same node with the same name, bypassing the scheduler
+//! (`gpustack/worker/serve_manager.py`).
 
 use crate::cluster::objects::{Pod, PodSpec, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
-/// The label that GPUStack puts on the pods that it makes, with the name of the instance.
+/// Label that GPUStack sets on the pods it creates. The value is the instance name.
 pub const WORKLOAD: &str = "runtime.gpustack.ai/workload";
-/// The selector by which a drain leaves them alone.
+/// Pod selector that excludes the pods GPUStack creates from a drain.
 pub const ALL_OTHERS: &str = "!runtime.gpustack.ai/workload";
 const HOST: &str = "kubernetes.io/hostname";
 
-/// A pod of a model.
+/// A pod that serves a model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ModelPod<'a> {
-    /// The model, as GPUStack calls it.
+    /// The model's name in GPUStack.
     pub model: &'a str,
-    /// The instance that the pod is, or is a part of: GPUStack's word for a replica.
+    /// The instance (GPUStack's term for a replica) that the pod belongs to.
     pub instance: &'a str,
-    /// Whether it only helps the instance's first pod, from another node.
+    /// Whether the pod assists the instance's primary pod from another node.
     pub follower: bool,
 }
 
-/// The pod of a model that this is, if it is one.
+/// Parses the model and instance from a pod's labels. Returns `None` if it is not a model pod.
 pub fn of(pod: &Pod) -> Option<ModelPod<'_>> {
     let name = made_by_gpustack(pod)?;
     if pod.metadata.labels.contains_key("type") {
@@ -48,12 +49,13 @@ pub fn of(pod: &Pod) -> Option<ModelPod<'_>> {
     Some(ModelPod { model, instance, follower: end.is_some() })
 }
 
-/// Whether GPUStack made the pod for something else: a benchmark, or a service beside the models.
+/// Returns whether GPUStack created the pod for a benchmark or auxiliary service instead of a
+/// model.
 pub fn is_by_work(pod: &Pod) -> bool {
     made_by_gpustack(pod).is_some() && of(pod).is_none()
 }
 
-/// Whether GPUStack made the pod, for a model or for something else.
+/// Returns whether GPUStack created the pod, for any purpose.
 pub fn is_made_by_gpustack(pod: &Pod) -> bool {
     made_by_gpustack(pod).is_some()
 }
@@ -63,8 +65,8 @@ fn made_by_gpustack(pod: &Pod) -> Option<&str> {
     pod.metadata.controller().is_none().then_some(name)
 }
 
-/// Whether the pod is a worker of GPUStack, which starts models on its node. GPUStack's operator
-/// calls its own controller so, too, but that is no DaemonSet's.
+/// Returns whether the pod is a GPUStack worker, which starts models on its node. The operator's
+/// controller is also called "worker", but no DaemonSet owns it.
 pub fn is_worker(pod: &Pod) -> bool {
     let labels = &pod.metadata.labels;
     let named = labels.text("app").is_some_and(|app| app.starts_with("gpustack-worker"))
@@ -73,7 +75,7 @@ pub fn is_worker(pod: &Pod) -> bool {
     named && pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet")
 }
 
-/// The worker that starts the models of a node, where one runs.
+/// Returns the running GPUStack worker on a node, if any.
 pub fn worker<'a>(snapshot: &'a Snapshot, node: &str) -> Option<&'a Pod> {
     snapshot
         .pods
@@ -81,18 +83,20 @@ pub fn worker<'a>(snapshot: &'a Snapshot, node: &str) -> Option<&'a Pod> {
         .find(|pod| is_worker(pod) && pod.status.phase == "Running" && !pod.metadata.terminating())
 }
 
-/// Whether the pod is a model's that a worker makes again on the same node.
+/// Returns whether this is a model pod that a worker will recreate on the same node.
 pub fn returns(snapshot: &Snapshot, pod: &Pod) -> bool {
     of(pod).is_some() && pod.node().is_some_and(|node| worker(snapshot, node).is_some())
 }
 
-/// Whether the scheduler is asked for the new pod: newer releases bind it to its node by a selector
-/// and not by `spec.nodeName`, so that Kueue can admit it. Then it waits for the uncordon.
+/// Returns whether the replacement pod stays Pending until the node is uncordoned.
+///
+/// Newer releases pin the pod with a node selector instead of `spec.nodeName` so that Kueue can
+/// admit it. Such a pod goes through the scheduler, which respects the cordon.
 pub fn waits_for_uncordon(pod: &Pod) -> bool {
     pod.spec.node_selector.contains_key(HOST)
 }
 
-/// What the worker makes the new pod from.
+/// Returns the labels and spec of the replacement pod that the worker creates.
 pub fn template(pod: &Pod) -> (Shared<StringMap>, PodSpec) {
     let mut labels = pod.metadata.labels.clone();
     labels.remove("kueue.x-k8s.io/managed");
@@ -102,7 +106,7 @@ pub fn template(pod: &Pod) -> (Shared<StringMap>, PodSpec) {
     (labels, spec)
 }
 
-/// The other pods of the same instance: with one of them all of them end.
+/// Returns the other pods of the same instance. Losing one of them terminates them all.
 pub fn members<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Vec<&'a Pod> {
     let Some(own) = of(pod) else { return Vec::new() };
     let pods = snapshot.pods.seen_in(&pod.metadata.namespace).iter();
@@ -113,8 +117,8 @@ pub fn members<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Vec<&'a Pod> {
     .collect()
 }
 
-/// The nodes off `without` that run another instance of the pod's model as a whole. Whether it has
-/// loaded the model no object tells.
+/// Returns the nodes that run another instance of the pod's model, counting only instances with no
+/// pod on a node in `without`. No object shows whether an instance has finished loading the model.
 ///
 /// # Errors
 /// The namespace's pods were not read.

@@ -1,11 +1,12 @@
-//! How the models of a node move to others without an interruption, by GPUStack's API.
+//! Shell commands that move models off a node without downtime, using GPUStack's API.
 //!
-//! As `gpustack/routes/{workers,models,model_instances}.py` of GPUStack 2.2 has it; a server shows
-//! its own at `/docs`. Kubernetes has no part in it: `kubectl drain` cannot move these pods.
+//! Follows `gpustack/routes/{workers,models,model_instances}.py` in GPUStack 2.2. A server
+//! documents its own API at `/docs`. Kubernetes is not involved: `kubectl drain` cannot move these
+//! pods.
 
 use crate::text::shell::shell_quote;
 
-/// What a step does, and its command lines, one after the other.
+/// A step's description and its commands, in execution order.
 pub type Step = (&'static str, Vec<String>);
 
 /// Adds a replica to each model, and saves the old number of those where that succeeded.
@@ -21,8 +22,10 @@ const SCALE_UP: &str = "saved=; for m in $models; do n=$(api \"$S/v2/models/$m\"
 const RESTORE: &str = "for s in $saved; do api \"$S/v2/models/${s%:*}\" | jq \
     \".replicas=${s#*:}\" | api -o /dev/null -X PUT \"$S/v2/models/${s%:*}\" -d @-; done";
 
-/// Switches maintenance mode. What is not sent again is lost, such as the labels. Without an id a
-/// shell stops, where the API would answer about all workers.
+/// Builds the command that turns maintenance mode on or off.
+///
+/// The PUT drops omitted fields, so the labels are sent again. `${id:?}` stops the shell if the id
+/// is empty, because the API would otherwise respond with all workers.
 fn maintenance(on: bool) -> String {
     format!(
         "api \"$S/v2/workers/${{id:?}}\" | jq '{{name,labels,maintenance:{{enabled:{on},message:\"\
@@ -30,7 +33,7 @@ fn maintenance(on: bool) -> String {
     )
 }
 
-/// The steps before and after the work on a node, around the drain.
+/// Returns the steps for maintaining a node, including the given drain and uncordon commands.
 pub fn steps(node: &str, drain: String, uncordon: String) -> Vec<Step> {
     vec![
         (

@@ -1,8 +1,8 @@
-//! What the API server calls of GPUStack's components, by the chart: for where neither Services nor
-//! configurations were read.
+//! Reconstructs the Services, webhooks and APIs that the chart registers for GPUStack's components,
+//! for use when neither Services nor webhook configurations were read.
 //!
-//! Only what decides a drain is here: who is called for pods and their owners, and the aggregated
-//! APIs.
+//! Only objects that affect a drain are included: webhooks for pods and their owners, and
+//! aggregated APIs.
 
 use serde_json::{Value, json};
 
@@ -12,7 +12,7 @@ use crate::cluster::snapshot::Snapshot;
 
 use super::components::ComponentId;
 
-/// The Services, webhook configurations and APIs of the components that are there.
+/// Builds the Services, webhook configurations and APIServices of the components in the snapshot.
 pub fn by_components(snapshot: &Snapshot) -> Vec<(Kind, Value)> {
     let deployments = snapshot.deployments.seen().iter();
     deployments
@@ -24,7 +24,8 @@ pub fn by_components(snapshot: &Snapshot) -> Vec<(Kind, Value)> {
         .collect()
 }
 
-/// Kueue's webhooks refuse pods everywhere but in its own namespace and `kube-system`.
+/// Builds Kueue's objects. Its webhooks fail closed for pods in every namespace except its own and
+/// `kube-system`.
 fn kueue(deployment: &Deployment) -> Vec<(Kind, Value)> {
     let namespace = deployment.metadata.namespace.as_str();
     let elsewhere = json!({"matchExpressions": [
@@ -59,7 +60,8 @@ fn kueue(deployment: &Deployment) -> Vec<(Kind, Value)> {
     ]
 }
 
-/// The worker's webhooks refuse pods with a queue, and it serves two APIs.
+/// Builds the worker's objects: two aggregated APIs, and webhooks that fail closed for pods with a
+/// queue label.
 fn worker(deployment: &Deployment) -> Vec<(Kind, Value)> {
     let (namespace, name) =
         (deployment.metadata.namespace.as_str(), deployment.metadata.name.as_str());
@@ -88,7 +90,7 @@ fn worker(deployment: &Deployment) -> Vec<(Kind, Value)> {
     ]
 }
 
-/// A Service of a component, which selects its pods by the labels that the chart selects them by.
+/// Builds a component's Service, with the same selector labels as the chart uses.
 fn service(deployment: &Deployment, name: &str, port: Value) -> (Kind, Value) {
     let selecting = [
         "app.kubernetes.io/component",

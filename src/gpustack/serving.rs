@@ -1,5 +1,5 @@
-//! GPUStack itself beside its operator: the server, the gateway with its controller, and the plugin
-//! server, as GPUStack's own chart deploys them (`charts/gpustack-chart` of gpustack/gpustack).
+//! GPUStack's server, gateway, gateway controller and plugin server. These are deployed by
+//! GPUStack's own chart (`charts/gpustack-chart` in gpustack/gpustack), not by the operator's.
 
 use crate::cluster::objects::{Meta, Pod, PodTemplate};
 use crate::cluster::snapshot::Snapshot;
@@ -8,24 +8,24 @@ use crate::kubernetes::workloads::WorkloadKey;
 use super::components::INSTANCE;
 use super::models;
 
-/// A part of GPUStack that runs once for all models.
+/// A GPUStack service shared by all models.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Part {
     /// The server: UI, API and scheduler, with its database.
     Server {
-        /// Whether requests to models pass it, where that is known.
+        /// Whether model requests are routed through the server, if known.
         routes: Option<bool>,
     },
-    /// The gateway, which every request to a model passes.
+    /// The gateway, which handles every model request.
     Gateway,
-    /// What configures the gateway.
+    /// The controller that configures the gateway.
     Controller,
-    /// What a gateway that starts loads its plugins from.
+    /// The server from which a starting gateway loads its plugins.
     PluginServer,
 }
 
 impl Part {
-    /// What stops while no replica is Ready, and for how long that is.
+    /// Describes what stops working while no replica is Ready, and for how long.
     pub const fn stops(self) -> &'static str {
         match self {
             Self::Server { routes: None } => {
@@ -44,8 +44,8 @@ impl Part {
         }
     }
 
-    /// The key of the replicas in the values of GPUStack's chart; `None` where only one is
-    /// supported.
+    /// Returns the values key of the replica count in GPUStack's chart, or `None` if only one
+    /// replica is supported.
     pub const fn replicas_key(self) -> Option<&'static str> {
         match self {
             Self::Server { .. } => None,
@@ -56,7 +56,7 @@ impl Part {
     }
 }
 
-/// The part of GPUStack that a workload is, if any.
+/// Returns the GPUStack service that a workload runs, if any.
 pub fn part(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Part> {
     let (namespace, name) = (key.namespace.as_str(), key.name.as_str());
     match key.kind.as_str() {
@@ -75,7 +75,7 @@ pub fn part(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Part> {
                 Some("higress-controller") => Part::Controller,
                 _ => return None,
             };
-            // Others run Higress, too.
+            // Higress is also used without GPUStack, so require GPUStack in the same namespace.
             anchors(snapshot).any(|meta| meta.namespace == namespace).then_some(part)
         }
         _ => None,
@@ -94,7 +94,7 @@ fn is_server(meta: &Meta, template: &PodTemplate) -> bool {
     of_chart(meta) || runs(template, "gpustack-server")
 }
 
-/// Whether requests to models go through the server, as up to version 2.2; by the tag of its image.
+/// Infers from the image tag whether model requests go through the server (true up to version 2.2).
 fn routes(template: &PodTemplate) -> Option<bool> {
     let server = template.spec.containers.first()?;
     let tag = server.image.rsplit_once(':')?.1.trim_start_matches('v');
@@ -106,7 +106,7 @@ fn is_plugin_server(meta: &Meta, template: &PodTemplate) -> bool {
     meta.name.ends_with("higress-plugins") && (of_chart(meta) || runs(template, "higress-plugins"))
 }
 
-/// What only GPUStack's chart deploys: the servers and plugin servers.
+/// Returns the workloads that only GPUStack's chart deploys: servers and plugin servers.
 fn anchors(snapshot: &Snapshot) -> impl Iterator<Item = &Meta> {
     let servers = snapshot.stateful_sets.seen().iter();
     let servers = servers.filter(|set| is_server(&set.metadata, &set.spec.template));
@@ -116,7 +116,7 @@ fn anchors(snapshot: &Snapshot) -> impl Iterator<Item = &Meta> {
     servers.map(|set| &set.metadata).chain(plugins.map(|deployment| &deployment.metadata))
 }
 
-/// Release and namespace of GPUStack's own chart, where it was installed.
+/// Returns the release and namespace of GPUStack's own chart, if it is installed.
 pub fn release(snapshot: &Snapshot) -> Option<(&str, &str)> {
     let first = anchors(snapshot).next()?;
     let named = first.labels.text(INSTANCE);
@@ -125,7 +125,7 @@ pub fn release(snapshot: &Snapshot) -> Option<(&str, &str)> {
     Some((release, first.namespace.as_str()))
 }
 
-/// Whether anything of GPUStack's is there, if only a worker that a server elsewhere uses.
+/// Returns whether any part of GPUStack runs in the cluster, even just a worker of a remote server.
 pub fn is_there(snapshot: &Snapshot) -> bool {
     let made = |pod: &Pod| models::of(pod).is_some() || models::is_worker(pod);
     anchors(snapshot).next().is_some() || snapshot.pods.seen().iter().any(made)

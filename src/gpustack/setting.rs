@@ -1,4 +1,5 @@
-//! A key of the values with what it is set to.
+//! Helm settings (a values key and its value), their YAML form, and the chart versions that support
+//! them.
 
 use std::fmt;
 
@@ -6,14 +7,14 @@ use serde::{Serialize, Serializer};
 
 use crate::text::scalar::{Scalar, resolve};
 
-/// What a key is set to; a map keeps its order.
+/// A Helm value. Maps preserve insertion order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Value {
     /// `true` or `false`.
     Flag(bool),
-    /// A whole number.
+    /// A non-negative integer.
     Count(u32),
-    /// Text.
+    /// A string.
     Text(String),
     /// A list.
     List(Vec<Self>),
@@ -59,14 +60,14 @@ impl Serialize for Value {
     }
 }
 
-/// What stands before the operator's keys where GPUStack's own chart carries its chart.
+/// Prefix of the operator's values keys when its chart is a subchart of GPUStack's own chart.
 pub const CARRIED_BELOW: &str = "gpustack-operator.";
 
-/// Minor and patch version of the operator's chart, which has not reached 1.0.
+/// Minor and patch version of the operator chart, whose major version is still 0.
 pub type Version = (u32, u32);
 
-/// From which chart on a key, with all below it, is read. The operator's chart has no other that
-/// came after 0.8; before that it had the worker's replicas alone.
+/// The first chart version that supports each key, including nested keys. No other key was added
+/// after 0.8. Before 0.8, the chart supported only the worker's replica count.
 const SINCE: &[(&str, Version)] = &[
     ("worker.affinity", (8, 0)),
     ("worker.podDisruptionBudget", (8, 0)),
@@ -77,7 +78,7 @@ const SINCE: &[(&str, Version)] = &[
     ("kueue.controllerManager.strategy", (9, 0)),
     ("node-feature-discovery", (8, 0)),
     ("csi-driver-nfs", (8, 0)),
-    // The first whose documentation has it.
+    // The first version whose documentation mentions this key.
     ("csi-driver-nfs.controller.topologySpreadConstraints", (9, 2)),
     ("csi-driver-s3", (8, 0)),
     ("modelManager", (9, 0)),
@@ -86,27 +87,27 @@ const SINCE: &[(&str, Version)] = &[
     ("worker.instanceIsolationPodCIDRs", (12, 0)),
 ];
 
-/// The version of the operator's chart; `None` for a range, and for a chart from a clone, which has
-/// no version of its own.
+/// Parses an operator chart version. Returns `None` for a range, and for a chart installed from a
+/// Git clone, which has no real version.
 pub fn version(text: &str) -> Option<Version> {
     let mut parts = text.trim().trim_start_matches(['v', '=', '~', '^']).split(['.', '-', '+']);
     let (major, minor) = (parts.next()?, parts.next()?.parse().ok()?);
-    // `0.11.x` is the last of its line.
+    // A missing or wildcard patch, as in `0.11.x`, means the latest patch release.
     let patch = parts.next().and_then(|patch| patch.parse().ok()).unwrap_or(u32::MAX);
     (major == "0" && minor > 0).then_some((minor, patch))
 }
 
-/// Where the values of an install are set.
+/// The location of an installation's Helm values: key prefix and chart version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Home {
-    /// What stands before each of the operator's keys; empty in its own chart.
+    /// Prefix of the operator's keys. Empty if the operator chart is installed directly.
     pub below: &'static str,
-    /// Version of the operator's chart, where it is known.
+    /// Version of the operator chart, if known.
     pub version: Option<Version>,
 }
 
 impl Home {
-    /// The first chart that reads a key, where the installed one is older.
+    /// Returns the first chart version that supports a key, if the installed chart is older.
     pub fn since(self, path: &str) -> Option<Version> {
         let within = |known: &str| {
             path.strip_prefix(known).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
@@ -115,13 +116,13 @@ impl Home {
         since.filter(|since| self.version.is_some_and(|version| version < *since))
     }
 
-    /// A key as the installed chart has it; what is global stands at the top of every chart.
+    /// Returns the full key in the installed chart. `global` keys are always top-level.
     pub fn key(self, path: &str) -> String {
         let global = path == "global" || path.starts_with("global.");
         if global { path.to_owned() } else { format!("{}{path}", self.below) }
     }
 
-    /// A setting in the installed chart, on one line; `None` where that does not read it.
+    /// Formats a setting on one line, or returns `None` if the installed chart does not support it.
     pub fn setting(self, setting: &Setting) -> Option<String> {
         self.since(setting.path).is_none().then(|| self.key(&setting.to_string()))
     }
@@ -130,13 +131,13 @@ impl Home {
 /// A key of the chart's values, and its value.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Setting {
-    /// The keys on the way to it, with dots between them.
+    /// Dot-separated path of the key.
     pub path: &'static str,
     pub value: Value,
 }
 
 impl Setting {
-    /// A key with its value.
+    /// Creates a setting from a dot-separated path and a value.
     pub fn new(path: &'static str, value: impl Into<Value>) -> Self {
         let value = value.into();
         Self { path, value }
@@ -144,18 +145,18 @@ impl Setting {
 }
 
 impl fmt::Display for Setting {
-    /// On one line, such as `worker.replicas: 3`.
+    /// Formats the setting on one line, such as `worker.replicas: 3`.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(formatter, "{}: {}", self.path, flow(&self.value))
     }
 }
 
-/// A map with its keys in this order.
+/// Builds a map that keeps the given key order.
 pub fn map<'a>(entries: impl IntoIterator<Item = (&'a str, Value)>) -> Value {
     Value::Map(entries.into_iter().map(|(key, value)| (key.to_owned(), value)).collect())
 }
 
-/// The value as YAML on one line.
+/// Formats a value as single-line (flow style) YAML.
 pub fn flow(value: &Value) -> String {
     match value {
         Value::Flag(flag) => flag.to_string(),
@@ -172,7 +173,7 @@ pub fn flow(value: &Value) -> String {
     }
 }
 
-/// A YAML scalar that stays text, in YAML 1.1 too.
+/// Quotes a string where needed so that YAML, including YAML 1.1, parses it as a string.
 pub fn quoted(text: &str) -> String {
     let plain = text.starts_with(|character: char| character.is_ascii_alphabetic())
         && text
@@ -181,7 +182,7 @@ pub fn quoted(text: &str) -> String {
     if plain && matches!(resolve(text), Scalar::Text(_)) {
         text.to_owned()
     } else if text.contains(char::is_control) {
-        // JSON is YAML, and has an escape for each.
+        // A JSON string is valid YAML and can escape every control character.
         serde_json::Value::from(text).to_string()
     } else {
         format!("'{}'", text.replace('\'', "''"))

@@ -1,4 +1,4 @@
-//! Pods that GPUStack's own kinds own, and pods that Kueue admits.
+//! Tenant pods, which are owned by GPUStack's custom resources, and pods admitted by Kueue.
 
 use crate::cluster::objects::{OwnerReference, Pod, PodSpec, StringMap, Toleration};
 use crate::cluster::shared::Shared;
@@ -6,40 +6,40 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 
 /// The finalizer that Kueue sets on the pods that it admits.
 pub const KUEUE_FINALIZER: &str = "kueue.x-k8s.io/managed";
-/// The label by which a pod asks to be admitted.
+/// The label that submits a pod to a Kueue queue.
 pub const QUEUE_NAME: &str = "kueue.x-k8s.io/queue-name";
 /// The label that Kueue sets on the pods that it admits.
 const MANAGED: &str = "kueue.x-k8s.io/managed";
 
-/// A kind of GPUStack that owns pods.
+/// A GPUStack custom resource kind that owns pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum TenantOwner {
-    /// A development environment: one pod.
+    /// A development environment with a single pod.
     Instance,
-    /// A served model: one pod a replica, or several.
+    /// A served model, with one or more pods per replica.
     ModelDeployment,
-    /// Warms a node's model store: one pod a node.
+    /// A prefetch that warms model stores, with one pod per node.
     ModelPrefetch,
-    /// A cache's clean-up pods; its other pods belong to a Deployment and DaemonSets.
+    /// A cache, which owns only its cleanup pods. A Deployment and DaemonSets own the others.
     KvCacheBackend,
 }
 
-/// Who recreates a tenant's pod, when and where.
+/// How a tenant pod is recreated after it is deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Recreation {
-    /// The worker's leader makes a pod of the same name once the old one is gone.
+    /// The worker's leader creates a pod with the same name once the old one is gone.
     SameName,
-    /// The worker's leader makes a pod, admitted afresh, once none holds its ordinal.
+    /// The worker's leader creates a pod once the ordinal is free. It must be admitted again.
     SameOrdinal,
-    /// The worker's leader makes a pod on the same node, cordoned or not, while the node's store
-    /// lacks the model.
+    /// The worker's leader creates a pod on the same node, even a cordoned one, as long as the
+    /// model is missing from the node's store.
     SameNode,
-    /// Not known: nothing is counted on.
+    /// Unknown, so no replacement is assumed.
     NotKnown,
 }
 
 impl TenantOwner {
-    /// The kind, as the owner reference names it.
+    /// Returns the kind as it appears in an owner reference.
     pub const fn kind(self) -> &'static str {
         match self {
             Self::Instance => "Instance",
@@ -58,48 +58,48 @@ impl TenantOwner {
     }
 }
 
-/// Whether the worker deletes the Kueue Workload of pods that are terminating, as newer releases
+/// Whether the worker deletes ("sweeps") the Kueue Workload of terminating pods, as newer releases
 /// do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Sweep {
-    /// It does.
+    /// The worker deletes the Workload.
     Present,
-    /// It does not: somebody must delete the Workload.
+    /// The Workload must be deleted manually.
     Absent,
-    /// The pod does not tell.
+    /// The pod does not show which behavior applies.
     Unsure,
 }
 
-/// Who must be alive for a terminating pod to go.
+/// The controllers that must be running for a terminating pod to be removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Release {
-    /// Nobody: no finalizer of Kueue's is on it.
+    /// No controller is needed, because the pod has no Kueue finalizer.
     Free,
-    /// Kueue's leader, with its webhook for pod updates served.
+    /// Kueue's leader is needed, and its pod update webhook must be available.
     KueueLeader,
-    /// The worker's leader as well, if it sweeps.
+    /// Kueue is needed, and so is the worker's leader if it deletes the Workload.
     WorkerAndKueue(Sweep),
 }
 
-/// A pod that one of GPUStack's kinds owns.
+/// A pod owned by a GPUStack custom resource.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tenant<'a> {
     /// Kind of the owner.
     pub owner: TenantOwner,
     /// Name of the owner.
     pub name: &'a str,
-    /// Who recreates it, when and where.
+    /// How the pod is recreated.
     pub recreation: Recreation,
     /// Whether its replacement waits for Kueue's admission.
     pub gated: bool,
-    /// Who must be alive for it to go.
+    /// The controllers that must be running for the pod to be removed.
     pub release: Release,
-    /// Finalizers on it that are not Kueue's.
+    /// The pod's finalizers other than Kueue's.
     pub other_finalizers: Vec<&'a str>,
 }
 
-/// What the pod is among GPUStack's tenants, if anything. Pods of a Deployment or DaemonSet that
-/// one of the kinds made (a router, a cache's leader and members) are ordinary ones.
+/// Classifies a pod as a tenant, if it is one. Pods of a Deployment or DaemonSet that a custom
+/// resource created (a router, or a cache's leader and members) are ordinary pods.
 pub fn tenant(pod: &Pod) -> Option<Tenant<'_>> {
     let found = pod
         .metadata
@@ -108,7 +108,7 @@ pub fn tenant(pod: &Pod) -> Option<Tenant<'_>> {
         .find_map(|reference| Some((reference, TenantOwner::of(reference)?)));
     let (reference, owner) = match pod.metadata.controller() {
         Some(controller) => (controller, TenantOwner::of(controller)?),
-        // A cache's clean-up pods name their owner, but no controller.
+        // A cache's cleanup pods have an owner reference but no controller.
         None => found?,
     };
     let recreation = match owner {
@@ -120,7 +120,8 @@ pub fn tenant(pod: &Pod) -> Option<Tenant<'_>> {
     };
     let release = match owner {
         _ if !held_by_kueue(pod) => Release::Free,
-        // A serving group never finishes, so only the end of its Workload lets its pods go.
+        // A serving pod group never finishes, so Kueue releases its pods only when the Workload is
+        // deleted.
         TenantOwner::ModelDeployment => Release::WorkerAndKueue(sweep(pod)),
         _ => Release::KueueLeader,
     };
@@ -141,21 +142,23 @@ pub fn tenant(pod: &Pod) -> Option<Tenant<'_>> {
     })
 }
 
-/// Whether Kueue's finalizer is on the pod.
+/// Returns whether the pod has Kueue's finalizer.
 pub fn held_by_kueue(pod: &Pod) -> bool {
     pod.metadata.finalizers.iter().any(|finalizer| finalizer == KUEUE_FINALIZER)
 }
 
-/// Whether Kueue decides when the pod may be scheduled.
+/// Returns whether Kueue decides when the pod may be scheduled.
 pub fn admitted_by_kueue(pod: &Pod) -> bool {
     let labels = &pod.metadata.labels;
     labels.get(QUEUE_NAME).is_some_and(|queue| !queue.is_empty())
         || labels.get(MANAGED).is_some_and(|value| value == "true")
 }
 
-/// What a ModelDeployment's pod tells of its worker. Without an ordinal, one Kueue group spans the
-/// deployment, and such workers do not sweep. A member index on a pod that is a replica by itself
-/// came with the sweep; the members of a larger replica always had one.
+/// Infers from a ModelDeployment's pod whether its worker deletes Workloads.
+///
+/// Without an ordinal label, one Kueue group spans the whole deployment, and those worker versions
+/// do not delete Workloads. The member index label on single-pod replicas was introduced together
+/// with the deletion. Multi-pod replicas always had that label, so it proves nothing for them.
 fn sweep(pod: &Pod) -> Sweep {
     let has = |label: &str| pod.metadata.labels.contains_key(label);
     if !has("modeldeployment.gpustack.ai/pod-ordinal") {
@@ -169,8 +172,8 @@ fn sweep(pod: &Pod) -> Sweep {
     }
 }
 
-/// The part of a member's name that its whole replica shares: of `llama-worker-r0-m1`,
-/// `llama-worker-r0`. A replica of one pod has a generated name.
+/// Returns the name prefix shared by all members of a replica: `llama-worker-r0` for
+/// `llama-worker-r0-m1`. Returns `None` for a single-pod replica, which has a generated name.
 fn replica(name: &str) -> Option<&str> {
     let numbered = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     let (replica, member) = name.rsplit_once("-m")?;
@@ -178,7 +181,7 @@ fn replica(name: &str) -> Option<&str> {
     (numbered(member) && numbered(index)).then_some(replica)
 }
 
-/// The other pods of the replica that the pod is a member of: losing one member ends them all.
+/// Returns the other pods of the pod's replica. Losing one member terminates them all.
 ///
 /// # Errors
 /// The namespace's pods were not read.
@@ -201,18 +204,21 @@ pub fn members<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Result<Vec<&'a Pod>, No
     Ok(pods.iter().filter(other).collect())
 }
 
-/// What stands in for the template of the pod's replacement, once it is admitted: the old pod's
-/// labels and spec, less what was added after its creation.
+/// Approximates the template of the pod's replacement after admission, using the old pod's labels
+/// and spec without the fields added after creation.
 ///
-/// Gates and the node's name go, except the node of a ModelPrefetch, which is the template's own.
-/// From a pod that Kueue admitted, more goes, as Kueue merged a ResourceFlavor into it, and without
-/// the flavor nothing tells the flavor's from the pod's own:
-/// - The whole node selector. Topology-aware scheduling writes the very host name into it, and a fresh admission chooses
-///   again. An Instance that its user pinned to a node thereby seems freer than it is; as a gated replacement is never
-///   sure to land, this can make a certain loss a possible one, and no loss disappear.
-/// - Tolerations of every taint, which each generated flavor has. They are replaced by tolerations of the taints that the
-///   nodes carry, less those of a node that is cordoned or does not respond: Kueue's topology-aware scheduling leaves
-///   such nodes out. Without it a replacement may return to the drained node, which only the flavor could tell.
+/// Scheduling gates and the node name are removed, except that a ModelPrefetch keeps its node,
+/// which is part of its template. Kueue merges a ResourceFlavor into the pods it admits, and
+/// without the flavor its fields cannot be told from the pod's own. Such pods get two more changes:
+///
+/// - The node selector is cleared. Topology-aware scheduling writes the hostname into it, and a new
+///   admission chooses again. An Instance that its user pinned to a node therefore looks less
+///   constrained than it is. A gated replacement is never assumed certain to be scheduled, so this
+///   can turn a certain loss into a possible one but cannot hide a loss.
+/// - Wildcard tolerations, which every generated flavor has, are replaced by tolerations of the
+///   taints present on the nodes. The taints of cordoned and unresponsive nodes are excluded,
+///   because Kueue's topology-aware scheduling skips those nodes. Without topology-aware scheduling
+///   a replacement may return to the drained node, but only the flavor would show that.
 pub fn template(snapshot: &Snapshot, pod: &Pod) -> (Shared<StringMap>, PodSpec) {
     let mut labels = pod.metadata.labels.clone();
     labels.remove(MANAGED);
@@ -230,7 +236,8 @@ pub fn template(snapshot: &Snapshot, pod: &Pod) -> (Shared<StringMap>, PodSpec) 
     (labels, spec)
 }
 
-/// A toleration of every taint as tolerations of those that there are; any other as it is.
+/// Expands a wildcard toleration into one per taint key in the cluster, except the taints of
+/// cordoned and unresponsive nodes. Other tolerations are returned unchanged.
 fn narrowed(snapshot: &Snapshot, toleration: &Toleration) -> Vec<Toleration> {
     if !toleration.key.is_empty() {
         return vec![toleration.clone()];

@@ -1,17 +1,17 @@
-//! The settings of the chart that make a component highly available, for remedies, and for a whole
-//! values file.
+//! Chart settings that make a component highly available, used in remedies and in generated values
+//! files.
 //!
-//! Each function gives `None` where the chart has no such key.
+//! Functions return `None` if the chart has no such key.
 
 use crate::cluster::objects::{Deployment, Taint};
 use crate::gpustack::setting::{Home, Setting, Value, map};
 
 use super::components::ComponentId;
 
-/// Label whose values are nodes.
+/// Topology key that identifies a node.
 pub const HOST_NAME: &str = "kubernetes.io/hostname";
 
-/// Keys of the taints that the chart's control plane tolerates: those of control-plane nodes.
+/// Keys of the control-plane node taints that the chart's components tolerate.
 pub const TOLERATED: [&str; 4] = [
     "node-role.kubernetes.io/master",
     "node-role.kubernetes.io/controlplane",
@@ -19,15 +19,17 @@ pub const TOLERATED: [&str; 4] = [
     "CriticalAddonsOnly",
 ];
 
-/// Sets the replicas, such as `kueue.controllerManager.replicas: 3`. NFD's garbage collector elects
-/// no leader, so it stays one.
+/// Sets the replica count, such as `kueue.controllerManager.replicas: 3`. NFD's garbage collector
+/// has no leader election, so it is never scaled above one.
 pub fn replicas(home: Home, id: ComponentId, replicas: u32) -> Option<String> {
     let sensible = id != ComponentId::NfdGc || replicas < 2;
     written(home, sensible.then(|| replicas_setting(id, replicas)))
 }
 
-/// Gives a component standbys. Two NFS controllers bind one port of their node, so they need a
-/// constraint, too, and without a third node an upgrade has to stop the old ones first.
+/// Adds standby replicas to a component.
+///
+/// NFS controllers bind a host port, so they also need a spread constraint. Without a spare node,
+/// an upgrade must stop the old pods first.
 pub fn standbys(
     home: Home,
     id: ComponentId,
@@ -39,7 +41,7 @@ pub fn standbys(
     let (Some(_), Some(spread)) = (info.health_port_key, info.spread_key) else {
         return replicas(home, id, wanted);
     };
-    // An older chart keeps no two apart.
+    // Older charts have no way to keep the replicas on different nodes.
     let (above, _) = home.since(spread).is_none().then(|| info.replicas_key.rsplit_once('.'))??;
     let constraint = constraint(HOST_NAME, "DoNotSchedule", Some(own(deployment)?));
     let strategy = if nodes > wanted as usize { "RollingUpdate" } else { "Recreate" };
@@ -51,19 +53,19 @@ pub fn standbys(
     written(home, Some(Setting::new(above, together)))
 }
 
-/// Switches the budget on, such as `worker.podDisruptionBudget: {enabled: true, minAvailable: 2}`.
+/// Enables the PDB, such as `worker.podDisruptionBudget: {enabled: true, minAvailable: 2}`.
 pub fn budget(home: Home, id: ComponentId, min_available: u32) -> Option<String> {
     written(home, budget_setting(id, min_available))
 }
 
-/// Keeps replicas on different nodes: by a spread constraint where the chart renders one, else by a
-/// preference. The selector is the Deployment's own; only the worker's constraint would be given
-/// one by the chart.
+/// Spreads replicas across nodes, with a spread constraint if the chart renders one and a preferred
+/// anti-affinity otherwise. Uses the Deployment's own selector, because the chart adds a selector
+/// only to the worker's constraint.
 pub fn spread(home: Home, id: ComponentId, deployment: &Deployment) -> Option<String> {
     written(home, spread_setting(id, own(deployment)?))
 }
 
-/// A selector of the Deployment's own pods.
+/// Builds a label selector from the Deployment's `matchLabels`, if it has any.
 fn own(deployment: &Deployment) -> Option<Value> {
     let labels = &deployment.spec.selector.match_labels;
     let own = labels.iter().map(|(key, value)| (key.to_string(), value.to_string()));
@@ -75,35 +77,35 @@ pub fn strategy(home: Home, id: ComponentId, kind: &str) -> Option<String> {
     written(home, id.info().strategy_key.map(|key| Setting::new(key, kind)))
 }
 
-/// Sets the tolerations that the chart has: those of control-plane nodes, and no others.
+/// Restores the chart's default tolerations, which cover only control-plane nodes.
 pub fn tolerations(home: Home, id: ComponentId) -> Option<String> {
     written(home, Some(tolerations_setting(id)))
 }
 
-/// Moves the port that the liveness probe binds on the node.
+/// Changes the host port that the liveness probe binds.
 pub fn health_port(home: Home, id: ComponentId, port: u16) -> Option<String> {
     written(home, id.info().health_port_key.map(|key| Setting::new(key, u32::from(port))))
 }
 
-/// A remedy's line.
+/// Formats a setting as one line of a remedy.
 fn written(home: Home, setting: Option<Setting>) -> Option<String> {
     home.setting(&setting?)
 }
 
-/// The number of replicas.
+/// Builds the setting for the replica count.
 pub fn replicas_setting(id: ComponentId, replicas: u32) -> Setting {
     Setting::new(id.info().replicas_key, replicas)
 }
 
-/// A budget that is switched on.
+/// Builds the setting that enables the PDB.
 pub fn budget_setting(id: ComponentId, min_available: u32) -> Option<Setting> {
     let (key, switch) = id.info().budget?;
     Some(Setting::new(key, map([(switch, true.into()), ("minAvailable", min_available.into())])))
 }
 
-/// What keeps replicas with these labels on different nodes: for certain where the chart renders a
-/// spread, else as a preference. A required anti-affinity would keep the first new pod of a rollout
-/// from every node that has an old one.
+/// Builds the setting that spreads the selected pods across nodes: a hard spread constraint if the
+/// chart renders one, otherwise a preferred anti-affinity. A required anti-affinity would exclude
+/// the first new pod of a rollout from every node that runs an old one.
 pub fn spread_setting(id: ComponentId, selector: Value) -> Option<Setting> {
     let component = id.info();
     if let Some(key) = component.spread_key {
@@ -115,10 +117,10 @@ pub fn spread_setting(id: ComponentId, selector: Value) -> Option<Setting> {
     affinity_setting(id, preferred_apart(selector))
 }
 
-/// An anti-affinity, in the form in which the component's template prints it.
+/// Builds an anti-affinity setting in the form that the component's template requires.
 pub fn affinity_setting(id: ComponentId, anti_affinity: Value) -> Option<Setting> {
     let apart = ("podAntiAffinity", anti_affinity);
-    // The CSI drivers' templates drop an affinity without `nodeSelectorTerms` whole.
+    // The CSI drivers' templates drop the whole affinity unless it has `nodeSelectorTerms`.
     let value = match id {
         ComponentId::NfsController
         | ComponentId::S3Controller
@@ -128,7 +130,7 @@ pub fn affinity_setting(id: ComponentId, anti_affinity: Value) -> Option<Setting
     id.info().affinity_key.map(|key| Setting::new(key, value))
 }
 
-/// A node affinity that every node fulfils on which the chart's pods run.
+/// Builds a node affinity for Linux, which matches every node that can run the chart's pods.
 pub fn on_linux() -> Value {
     let linux = map([
         ("key", "kubernetes.io/os".into()),
@@ -140,14 +142,14 @@ pub fn on_linux() -> Value {
     map([("requiredDuringSchedulingIgnoredDuringExecution", terms)])
 }
 
-/// An anti-affinity that prefers different nodes for pods with these labels.
+/// Builds an anti-affinity that prefers different nodes for the selected pods.
 pub fn preferred_apart(selector: Value) -> Value {
     let term = map([("topologyKey", HOST_NAME.into()), ("labelSelector", selector)]);
     let preferred = vec![map([("weight", 100.into()), ("podAffinityTerm", term)])];
     map([("preferredDuringSchedulingIgnoredDuringExecution", preferred.into())])
 }
 
-/// A topology spread constraint; without a selector where the chart adds it.
+/// Builds a topology spread constraint. Pass no selector if the chart adds its own.
 pub fn constraint(topology_key: &str, when_unsatisfiable: &str, selector: Option<Value>) -> Value {
     let fields = [
         ("maxSkew", 1.into()),
@@ -158,18 +160,18 @@ pub fn constraint(topology_key: &str, when_unsatisfiable: &str, selector: Option
     map(fields.into_iter().chain(selector))
 }
 
-/// A selector of these labels.
+/// Builds a `matchLabels` selector.
 pub fn selector(labels: impl IntoIterator<Item = (String, String)>) -> Value {
     let labels = labels.into_iter().map(|(key, value)| (key, Value::Text(value)));
     map([("matchLabels", Value::Map(labels.collect()))])
 }
 
-/// The chart's own tolerations.
+/// Builds the setting for the chart's default tolerations.
 pub fn tolerations_setting(id: ComponentId) -> Setting {
     Setting::new(id.info().tolerations_key, tolerations_value(None))
 }
 
-/// The same as a list, with one for a taint of the cluster's own.
+/// Builds the list of default tolerations, plus one for the `dedicated` taint if given.
 pub fn tolerations_value(dedicated: Option<&Taint>) -> Value {
     let own = dedicated.map(|taint| {
         let operator = if taint.value.is_empty() { "Exists" } else { "Equal" };
@@ -184,7 +186,7 @@ pub fn tolerations_value(dedicated: Option<&Taint>) -> Value {
     Value::List(TOLERATED.into_iter().map(toleration).chain(own).collect())
 }
 
-/// Tolerates a taint by its key.
+/// Builds a toleration for any `NoSchedule` taint with this key.
 fn toleration(key: &str) -> Value {
     map([("key", key.into()), ("operator", "Exists".into()), ("effect", "NoSchedule".into())])
 }
