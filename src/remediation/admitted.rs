@@ -1,4 +1,5 @@
-//! Whether the API server admits a change: a webhook that is away and fails closed rejects it.
+//! Checks whether the API server would admit a change. An unavailable webhook that fails closed
+//! rejects it.
 
 use crate::cluster::objects::{Meta, Pod};
 use crate::cluster::snapshot::Snapshot;
@@ -31,10 +32,10 @@ pub fn update(
     )
 }
 
-/// One more pod like this one.
+/// Simulates the creation of another pod like `pod`.
 ///
 /// # Errors
-/// What rejects it.
+/// Names what rejects the pod.
 pub fn another_pod(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
     let meta = &pod.metadata;
     for obstacle in creation::obstacles(snapshot, &meta.namespace, &meta.labels, &pod.spec) {
@@ -45,10 +46,11 @@ pub fn another_pod(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
     admitted(snapshot, &Request::pod(Operation::Create, "", &meta.namespace, &meta.labels))
 }
 
-/// The update that takes the finalizers off a Job's pod that ends.
+/// Checks that a pod can finish terminating, including the update that removes a Job's finalizer.
 ///
 /// # Errors
-/// Which webhook rejects it, or which finalizer may stay.
+/// Fails if the kubelet is unreachable, another finalizer may remain, or a webhook rejects the
+/// update.
 pub fn end(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
     let meta = &pod.metadata;
     if !snapshot.node_answers(pod) {

@@ -1,5 +1,5 @@
-//! Tries what standing findings advise: a command that leaves its problem, or makes another one, gives
-//! way to the next.
+//! Verifies the commands that findings recommend by simulating them. A command that does not fix
+//! its finding, or that causes a new one, is replaced by the first alternative that works.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,34 +10,35 @@ use crate::gpustack::install::{self, Found, Install};
 
 use super::what_if;
 
-/// So much work at most, as the pods of all clusters that are judged.
+/// Verification budget, counted in simulated pods.
 const WORK: usize = 60_000;
 
-/// A small cluster counts as one with so many pods.
+/// Minimum number of pods that one simulation is charged against the budget.
 const LEAST: usize = 2_000;
 
-/// What more replicas bring along and the values that are advised with them settle; and what passes
-/// by itself.
+/// New findings that do not disqualify a command. They either come with a scale-up and are fixed by
+/// the values recommended with it, or clear up on their own.
 const SETTLED: [Code; 4] =
     [Code::PdbMissing, Code::StrategyRecreate, Code::LeaderElectionDisabled, Code::LeaseHolderGone];
 
-/// What is wrong in a cluster, by code and object.
+/// A cluster's findings, identified by code and object.
 type Problems = BTreeSet<(Code, ObjectRef)>;
 
-/// Has each finding that counts advise what helps; `assess` gives the findings of another cluster.
+/// Gives each finding that affects the verdict a remedy that works in simulation, if one is found
+/// within the budget. `assess` computes the findings of a modified cluster.
 pub fn tried(
     findings: &mut [Finding],
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
     assess: impl Fn(&Snapshot, Option<&Install<'_>>) -> Vec<Finding>,
 ) {
-    // The command, if it changes the cluster in a way that can be tried.
+    // Only commands whose effect can be simulated are verified.
     let change = |remedy: &Remedy| {
         remedy.command.clone().filter(|command| what_if::may_help(snapshot, command))
     };
     let after = |cluster: &Snapshot, commands: &[String]| {
         let changed = what_if::changed(cluster.clone(), commands, 0).ok()?;
-        // Not every view has a finding for a replica that fits nowhere.
+        // Not every report has a finding for an unschedulable replica, so count Pending pods too.
         if pending(&changed) > pending(cluster) {
             return None;
         }
@@ -48,11 +49,12 @@ pub fn tried(
     };
     let pods = snapshot.pods.seen().len();
     let mut standing = problems(findings);
-    // One more than can be tried is enough to know that there are too many.
+    // Taking one command more than the budget allows is enough to detect that it is exceeded.
     let open = findings.iter().filter(|finding| finding.counts());
     let fixes = open.filter_map(|finding| Some((change(&finding.remedy)?, known_by(finding))));
     let (advised, changeable): (Vec<String>, Problems) = fixes.take(WORK / pods.max(1) + 1).unzip();
-    // Mostly one look shows that all of it helps. Each command costs a pass over the pods, though.
+    // Usually one simulation of all commands shows that they work. Each command still costs a pass
+    // over the pods, so this also has to fit the budget.
     if advised.is_empty()
         || advised.len() * pods <= WORK
             && after(snapshot, &advised).is_some_and(|(_, left)| {
@@ -68,7 +70,7 @@ pub fn tried(
     for finding in open.filter(|finding| change(&finding.remedy).is_some()) {
         let problem = known_by(finding);
         if let Some(remedy) = solved_by.get(&problem) {
-            // What was done about another one solves it.
+            // The remedy for an earlier finding fixes this one too.
             finding.remedy = remedy.clone();
             continue;
         }

@@ -1,4 +1,4 @@
-//! The cluster with changes, once it has come to rest: new pods are scheduled, budgets recounted.
+//! Applies changes to a snapshot and lets it settle: schedules new pods and recomputes PDB status.
 
 use std::collections::BTreeSet;
 
@@ -22,27 +22,27 @@ use super::admitted;
 use super::change::{Change, Name};
 use super::{replicas, restart, tolerations};
 
-/// At most so many pods that waited before take the room of an uncordoned node.
+/// Maximum number of Pending pods that `strangers_placed` binds to nodes.
 const STRANGERS: usize = 20;
 
-/// What clusters are made from.
+/// The inputs from which modified clusters are built.
 pub struct Clusters<'a> {
-    /// The cluster as it is.
+    /// The unmodified cluster.
     pub base: &'a Snapshot,
-    /// The same, with what was looked up about it.
+    /// The unmodified cluster with its cached lookups.
     pub before: Before<'a>,
-    /// The drain as it was asked for.
+    /// The original drain request.
     pub request: &'a Request,
 }
 
-/// Changes that are impossible, and why.
+/// Changes that cannot be applied, each with the reason.
 pub type Refused = Vec<(Change, String)>;
 
 impl<'base> Clusters<'base> {
-    /// The cluster with these changes. Where new pods go is chosen anew for each `draw`.
+    /// Builds the cluster with these changes applied. `draw` seeds the placement of new pods.
     ///
     /// # Errors
-    /// The changes that are impossible, and why.
+    /// Returns the changes that cannot be applied, each with the reason.
     pub fn with<'a>(
         &self,
         changes: &[Change],
@@ -53,7 +53,7 @@ impl<'base> Clusters<'base> {
         let mut snapshot = self.base.clone();
         let cordoned = cordoned_together(self.request, changes);
         if moves {
-            // New pods shall not be scheduled where the drain evicts them.
+            // Keep new pods off the nodes that are about to be drained.
             self.cordon(&mut snapshot, cordoned.iter(), true);
         }
         let uncordoned = changes.iter().filter_map(|change| match change {
@@ -62,7 +62,7 @@ impl<'base> Clusters<'base> {
         });
         if uncordoned.clone().next().is_some() {
             self.cordon(&mut snapshot, uncordoned, false);
-            // What was Pending takes the room before anything else does.
+            // Pods that were already Pending take the freed capacity first.
             let before = Before::new(arena.alloc(snapshot));
             let before = at_rest(strangers_placed(before, arena, 0), arena, draw);
             snapshot = before.snapshot().clone();
@@ -189,13 +189,13 @@ impl<'base> Clusters<'base> {
     }
 }
 
-/// The nodes that are cordoned at the same time: none where they are drained one at a time.
+/// Returns the nodes that are cordoned together, or none if they are drained one at a time.
 pub fn cordoned_together<'r>(request: &'r Request, changes: &[Change]) -> &'r [String] {
     if request.in_turn() || changes.contains(&Change::OneByOne) { &[] } else { &request.nodes }
 }
 
-/// The changes to do without when new pods preempt others: half of those with the highest priority,
-/// since the other half may fit.
+/// Picks the changes to reject when new pods would preempt others. Rejects only half of those with
+/// the highest priority, because the other half may fit.
 fn preempting(snapshot: &Snapshot, new: Vec<(Change, Name)>) -> Refused {
     let priority = |(_, name): &(Change, Name)| {
         snapshot.pods.find(&name.0, &name.1).map(|pod| pod.spec.priority)
@@ -208,8 +208,8 @@ fn preempting(snapshot: &Snapshot, new: Vec<(Change, Name)>) -> Refused {
     suspects.into_iter().map(|(change, _)| (change, why.to_owned())).collect()
 }
 
-/// Gives nodes to Pending pods whose workload has no pod with a node, which the simulation would
-/// need as a model. Each `draw` takes another node.
+/// Binds Pending pods whose workload has no scheduled pod. The simulation cannot place these
+/// itself, because it needs a scheduled pod as a template. `draw` selects among the nodes that fit.
 pub fn strangers_placed<'a>(
     mut before: Before<'a>,
     arena: &'a Arena<Snapshot>,
@@ -227,12 +227,12 @@ pub fn strangers_placed<'a>(
     before
 }
 
-/// Lets the scheduler place the pods that wait. Where they go is chosen anew for each `draw`.
+/// Schedules the Pending pods. `draw` seeds their placement.
 pub fn at_rest<'a>(before: Before<'a>, arena: &'a Arena<Snapshot>, draw: usize) -> Before<'a> {
     settled(before, arena, draw).0
 }
 
-/// The same, and whether pods of others had to make room.
+/// Like `at_rest`, but also returns whether any pod was preempted.
 pub fn settled<'a>(
     before: Before<'a>,
     arena: &'a Arena<Snapshot>,
@@ -250,7 +250,7 @@ pub fn settled<'a>(
     let effort = Effort { followed: true, quick: true };
     let templates = PodTemplates::new(snapshot, &[], &models).before(&[], effort);
     let trace = trace::at_rest(&before, &templates, draw);
-    // Most victims take no part in the model, and are only named.
+    // Most preemption victims are not part of the model, and appear only in `victims`.
     let preempts = !trace.final_states[0].preempted.is_empty() || !trace.victims.is_empty();
     let changes = successor::at_rest(&trace);
     drop(trace);
@@ -264,7 +264,8 @@ fn a_bound_pod(before: &Before<'_>, workload: &WorkloadKey) -> Option<Name> {
     Some((namespace.to_owned(), name.to_owned()))
 }
 
-/// The pod on a node that takes it, where it waits for one and no pod of its workload has any.
+/// Returns a Ready copy of a Pending pod, bound to a node that fits it. Returns `None` if the pod
+/// cannot be scheduled or its workload already has a scheduled pod.
 fn bound(before: &Before<'_>, pod: &Pod, draw: usize) -> Option<Pod> {
     let waits = pod.node().is_none() && !pod.finished() && !pod.metadata.terminating();
     let workload = workloads::key(before.snapshot(), pod);
@@ -295,7 +296,7 @@ fn incoming(pod: &Pod) -> Incoming<'_> {
     Incoming { namespace: &pod.metadata.namespace, labels: &pod.metadata.labels, spec: &pod.spec }
 }
 
-/// Why a new pod does not get Ready, where these nodes are cordoned for the drain.
+/// Explains why a new pod does not become Ready while the `drained` nodes are cordoned.
 fn not_ready(before: &Before<'_>, pod: &Pod, drained: &[String]) -> Option<String> {
     if pod.ready() {
         return None;
@@ -337,7 +338,7 @@ fn not_ready(before: &Before<'_>, pod: &Pod, drained: &[String]) -> Option<Strin
     Some(format!("another replica does not fit on any other node ({})", refusals.join("; ")))
 }
 
-/// The node with or without a cordon.
+/// Returns a cordoned or uncordoned copy of the node.
 pub fn with_cordon(node: &Node, cordoned: bool) -> Node {
     let mut node = node.clone();
     node.spec.unschedulable = cordoned;
@@ -349,7 +350,8 @@ pub fn with_cordon(node: &Node, cordoned: bool) -> Node {
     node
 }
 
-/// The cluster with budgets changed and counted anew; `None` where no change concerns any.
+/// Applies the PDB changes and recomputes PDB status in the affected namespaces. Returns `None` if
+/// no change can affect a PDB.
 fn with_budgets(snapshot: &Snapshot, changes: &[Change]) -> Result<Option<Snapshot>, Refused> {
     let namespaces: BTreeSet<&str> = changes
         .iter()
@@ -407,7 +409,7 @@ fn change_budget(budget: &mut PodDisruptionBudget, change: &Change) {
     }
 }
 
-/// The budget with the status that the disruption controller would write.
+/// Returns the PDB with the status that the disruption controller would write.
 pub fn recounted(snapshot: &Snapshot, mut budget: PodDisruptionBudget) -> PodDisruptionBudget {
     let pods = snapshot.pods.seen_in(&budget.metadata.namespace);
     let counted: Vec<Counted<'_>> = pods

@@ -1,45 +1,45 @@
-//! What may be changed in a cluster for the time of a drain, and what each change costs.
+//! The temporary changes that a plan can make for a drain, and their costs.
 
 use crate::kubernetes::workloads::WorkloadKey;
 
 /// Namespace and name of an object.
 pub type Name = (String, String);
 
-/// One change.
+/// A change to the cluster or to the drain command.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Change {
-    /// A flag of the drain.
+    /// Adds a flag to the drain.
     Flag(&'static str),
-    /// The drain leaves GPUStack's models alone.
+    /// Excludes GPUStack's model pods from the drain.
     LeaveModels,
-    /// The drain takes as long as it needs.
+    /// Removes `--timeout` from the drain.
     NoTimeout,
-    /// kubectl goes on without pods that do not end.
+    /// Stops kubectl from waiting for pods that are stuck in Terminating.
     LeaveTerminating,
-    /// One node after the other, each uncordoned before the next.
+    /// Drains one node at a time, and uncordons each before the next.
     OneByOne,
-    /// The pods of a workload go last: the others need it to go.
+    /// Evicts a workload's pods last, because other pods need it in order to terminate.
     Last(WorkloadKey),
-    /// Another node takes pods again.
+    /// Uncordons another node.
     Uncordon(String),
-    /// A rollout takes the toleration of a cordon from the pods of a Deployment.
+    /// Rolls out a Deployment without its toleration of the cordon taint.
     KeepOff(WorkloadKey),
-    /// `kubectl rollout restart` moves the only pod of a Deployment before the drain.
+    /// Moves the only pod of a Deployment before the drain, with `kubectl rollout restart`.
     Restart(WorkloadKey),
-    /// A workload runs so many replicas more.
+    /// Adds this many replicas to a workload.
     Scale(WorkloadKey, i64),
-    /// A budget lets pods be evicted that are not Ready.
+    /// Lets a PDB allow the eviction of pods that are not Ready.
     EvictUnready(Name),
-    /// A budget allows so many evictions.
+    /// Loosens a PDB so that it allows this many evictions.
     Allow(Name, i64),
-    /// A budget selects no pod.
+    /// Changes a PDB's selector so that it matches no pod.
     Deselect(Name),
-    /// A Job is suspended.
+    /// Suspends a Job.
     Suspend(Name),
 }
 
 impl Change {
-    /// Returns the workload that gets an extra pod, for the drain or for a moment.
+    /// Returns the workload that gets an extra pod from a scale-up or a restart.
     pub fn adds_pod_to(&self) -> Option<&WorkloadKey> {
         match self {
             Self::Scale(workload, _) | Self::Restart(workload) => Some(workload),
@@ -55,7 +55,7 @@ impl Change {
         }
     }
 
-    /// How harsh it is: of ways that come to the same, the mildest is taken.
+    /// Returns how disruptive the change is. Among equally effective plans, the cheapest wins.
     pub fn cost(&self) -> usize {
         let many = |count: &i64| usize::try_from(*count).unwrap_or(0);
         match self {
@@ -71,13 +71,13 @@ impl Change {
             // Someone may be repairing the cordoned node.
             Self::Uncordon(_) => 20,
             Self::Deselect(_) => 21,
-            // It replaces all pods of the workload, twice.
+            // This replaces every pod of the workload twice: once to apply it and once to undo it.
             Self::KeepOff(_) => 22,
             Self::Suspend(_) => 23,
         }
     }
 
-    /// The budget that it changes.
+    /// Returns the PDB that this change modifies.
     pub fn budget(&self) -> Option<&Name> {
         match self {
             Self::EvictUnready(budget) | Self::Allow(budget, _) | Self::Deselect(budget) => {
@@ -87,21 +87,21 @@ impl Change {
         }
     }
 
-    /// Whether pods look for nodes anew because of it.
+    /// Returns whether this change causes pods to be scheduled.
     pub fn moves_pods(&self) -> bool {
         matches!(self, Self::Scale(..) | Self::Restart(_) | Self::Uncordon(_) | Self::KeepOff(_))
     }
 
-    /// Whether taking it back updates an object that webhooks often admit.
+    /// Returns whether undoing this change updates an object that webhooks commonly intercept.
     pub fn asks_webhooks(&self) -> bool {
         matches!(self, Self::Scale(..) | Self::Suspend(_) | Self::KeepOff(_))
     }
 
-    /// Whether one takes the place of the other.
+    /// Returns whether this change supersedes `other`, so that a plan cannot contain both.
     pub fn replaces(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Last(_), Self::Last(_)) => true,
-            // A rollout moves the pods that another replica would stand in for.
+            // A rollout already moves the pods that an extra replica would cover for.
             (
                 Self::Scale(one, _) | Self::Restart(one) | Self::KeepOff(one),
                 Self::Scale(other, _) | Self::Restart(other) | Self::KeepOff(other),
@@ -115,7 +115,7 @@ impl Change {
     }
 }
 
-/// The changes with one more.
+/// Returns the sorted changes with `more` added, and without those that it supersedes.
 pub fn with(changes: &[Change], more: Change) -> Vec<Change> {
     let mut next: Vec<Change> =
         changes.iter().filter(|change| !more.replaces(change)).cloned().collect();
@@ -124,7 +124,7 @@ pub fn with(changes: &[Change], more: Change) -> Vec<Change> {
     next
 }
 
-/// The changes without one.
+/// Returns the changes with `less` removed.
 pub fn without(changes: &[Change], less: &Change) -> Vec<Change> {
     changes.iter().filter(|change| *change != less).cloned().collect()
 }

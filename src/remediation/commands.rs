@@ -219,7 +219,7 @@ impl Builder<'_> {
         actions
     }
 
-    /// The change of a budget, and what takes it back.
+    /// Returns the merge patch that changes a PDB, and the patch that reverts it.
     fn budget_patches(
         &self,
         change: &Change,
@@ -251,8 +251,8 @@ impl Builder<'_> {
         (json!({"spec": new}), json!({"spec": back}))
     }
 
-    /// Budgets that share pods with one that no longer selects any: the disruption controller
-    /// brings only one of several over a pod up to date
+    /// Returns the PDBs that share pods with a deselected PDB and therefore need a forced resync.
+    /// If several PDBs select a pod, the disruption controller updates only one of them
     /// (`pkg/controller/disruption/disruption.go`, `getPdbForPod`).
     fn neglected(&self, changes: &[Change]) -> BTreeSet<Name> {
         let changed: BTreeSet<&Name> = changes.iter().filter_map(Change::budget).collect();

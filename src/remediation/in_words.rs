@@ -1,4 +1,4 @@
-//! What the commands of a way do, in a few words, and what they leave behind.
+//! Summarizes a plan's steps, and the workloads that it leaves with fewer replicas.
 
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::ObjectRef;
@@ -10,7 +10,7 @@ use super::change::Change;
 use super::problem::returning;
 use super::replicas;
 
-/// What is done, in its order: the drain comes last.
+/// Returns a short description of each step in execution order, ending with the drain.
 pub fn steps(changes: &[Change], snapshot: &Snapshot, nodes: &[String]) -> Vec<String> {
     let uncordoned = changes.iter().filter_map(|change| match change {
         Change::Uncordon(node) => Some(format!("uncordon {node} if it is ready for pods")),
@@ -117,8 +117,9 @@ fn how_to_drain(change: &Change) -> Option<String> {
     })
 }
 
-/// The workloads that a drain leaves with half of the replicas that they have now, or less, or with
-/// fewer for good, without taking them down: that one is missing for a while is what a drain is.
+/// Returns the workloads that stay up but lose at least half of their Ready replicas, or lose some
+/// permanently. Smaller temporary losses are normal in a drain. Also includes workloads whose pods
+/// may be rescheduled onto the drained node.
 pub fn fewer_replicas(document: &DrainPreflight, changes: &[Change]) -> Vec<FewerReplicas> {
     let added = |loss: &WorkloadLoss| {
         let more = changes.iter().find_map(|change| match change {
@@ -138,7 +139,7 @@ pub fn fewer_replicas(document: &DrainPreflight, changes: &[Change]) -> Vec<Fewe
             after if after > least => ("until", format!(", and {after} after that")),
             _ => ("even after", String::new()),
         };
-        // Where something was not read, the numbers are those of the worst case.
+        // If some data could not be read, the numbers are the worst case.
         let known = document.header.provided.is_none();
         let has = if known && loss.after.most <= least { "has" } else { "may have" };
         let pods = format!("{least} instead of {before} Ready pods");

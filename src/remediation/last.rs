@@ -1,5 +1,7 @@
-//! Pods that others need to go, such as those of a webhook that admits their last updates, go last: a
-//! first drain leaves them on the node.
+//! Splits a drain in two so that one workload is evicted last.
+//!
+//! Some pods need another workload in order to terminate, such as a webhook that admits their final
+//! updates. The first drain uses a pod selector to leave that workload on the node.
 
 use std::collections::BTreeSet;
 
@@ -15,11 +17,11 @@ use crate::kubernetes::workloads::{self, WorkloadKey};
 use super::altered::with_cordon;
 use super::what_if;
 
-/// Labels by which a workload's pods are told from others, the most telling first.
+/// Labels that may distinguish a workload's pods from others, in order of preference.
 const TELLING: [&str; 4] = [NAME, "app", "control-plane", "pod-template-hash"];
 
-/// Workloads that are down because of the drain, and that others need to go: those behind webhooks,
-/// and Kueue, which removes finalizers.
+/// Returns the workloads that the drain takes down and that other pods may need in order to
+/// terminate: webhook backends, and Kueue, which removes finalizers.
 pub fn needed_to_go(
     snapshot: &Snapshot,
     document: &DrainPreflight,
@@ -42,10 +44,10 @@ pub fn needed_to_go(
     })
 }
 
-/// The drain that leaves the pods of a workload.
+/// Builds the drain request that skips the pods of `workload`.
 ///
 /// # Errors
-/// Why no selector tells them from the others.
+/// Fails if the drain already has a pod selector, or if no label distinguishes these pods.
 pub fn all_others(
     snapshot: &Snapshot,
     request: &Request,
@@ -71,10 +73,10 @@ pub fn all_others(
     Ok(request)
 }
 
-/// The cluster once this drain has finished, its nodes cordoned.
+/// Returns the cluster after this drain has finished, with its nodes still cordoned.
 ///
 /// # Errors
-/// What cannot be simulated.
+/// Fails if the controllers' reaction to the evictions cannot be simulated.
 pub fn without(snapshot: &Snapshot, document: &DrainPreflight) -> Result<Snapshot, String> {
     let mut cluster = snapshot.clone();
     let nodes = document.nodes.iter().filter_map(|name| snapshot.nodes.find("", name));

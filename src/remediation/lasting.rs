@@ -1,4 +1,4 @@
-//! Where more replicas would last: in the values of the Helm release that the workload comes from.
+//! Suggests the Helm values that make a plan's temporary changes permanent.
 
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::install::Found;
@@ -9,10 +9,10 @@ use crate::simulation::extra_pod::{Evidence, Method, can_add_pod};
 use super::change::Change;
 use super::replicas;
 
-/// Where Helm writes the name of its release.
+/// The annotation in which Helm records the release name.
 const HELM: &str = "meta.helm.sh/release-name";
 
-/// What to set for the workloads that run more replicas.
+/// Returns the settings that keep the added replicas and the changed tolerations.
 pub fn settings(snapshot: &Snapshot, found: &Found<'_>, changes: &[Change]) -> Vec<String> {
     let settings = changes.iter().filter_map(|change| match change {
         Change::Scale(workload, more) => setting(snapshot, found, workload, *more),

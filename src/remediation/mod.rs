@@ -1,11 +1,18 @@
-//! Ways out of a drain that does not finish, or takes something down: changes of the cluster, each
-//! tried in the simulation before it is printed.
+//! Finds plans for a drain that does not finish or that causes downtime. A plan is a set of changes
+//! to the cluster or to the drain's flags. Each plan is simulated before it is printed.
 //!
-//! ```text
-//! problem ─► search ─► altered: the cluster with changes, at rest ─► checks::drain judges the drain
-//!               │
-//!               └─► commands: what to type before the drain, and after the work
-//! ```
+//! - `problem` extracts what needs fixing from a drain's result.
+//! - `search` chooses among the changes that `change` defines. It evaluates each candidate by
+//!   running `checks::drain` on the modified cluster that `altered` builds.
+//! - `replicas`, `restart`, `tolerations` and `last` each simulate one kind of change. `admitted`
+//!   checks that the API server would accept it, and `quorum` reports the risk of loosening a
+//!   StatefulSet's PDB.
+//! - `commands` builds the commands to run before the drain and after the maintenance, `in_words`
+//!   summarizes them, and `lasting` suggests Helm values that make the fix permanent.
+//! - `operator` builds a fallback plan for PDBs that an operator owns, and `reasons` explains why
+//!   no plan exists.
+//! - `what_if` applies kubectl commands to a snapshot. `advice` uses it to verify the commands that
+//!   findings recommend.
 
 mod admitted;
 pub mod advice;
@@ -50,15 +57,15 @@ use change::Change;
 use problem::Problems;
 use search::{Goal, Judged, Search};
 
-/// In so many placements of new pods a way is tried.
+/// Number of seeds with which a plan is simulated. Each seed may place new pods on other nodes.
 const DRAWS: usize = 4;
 
-/// The cluster once the scheduler has placed what waits.
+/// Returns the cluster after the scheduler has placed its Pending pods.
 pub fn at_rest<'a>(before: Before<'a>, arena: &'a Arena<Snapshot>) -> Before<'a> {
     altered::at_rest(altered::strangers_placed(before, arena, 0), arena, 0)
 }
 
-/// What goes down in a drain, and until when.
+/// Returns what a drain takes down, and for how long.
 pub fn downtime(
     document: &DrainPreflight,
     snapshot: &Snapshot,
@@ -67,8 +74,8 @@ pub fn downtime(
     problem::of(document, snapshot, request).downtime
 }
 
-/// Adds to the document of a drain the ways out of it, or what makes one impossible. Gives the
-/// drain of the first way.
+/// Adds plans to a drain's result, or the reasons why there are none. Returns the drain request of
+/// the first plan.
 pub fn add(
     document: &mut DrainPreflight,
     snapshot: &Snapshot,
@@ -95,7 +102,7 @@ fn add_plans(
     request: &Request,
     may_restart: bool,
 ) -> Option<Request> {
-    // What is not known is to be read first.
+    // A safe drain needs no plan. An unknown verdict needs the missing data first.
     if matches!(document.verdict, Verdict::Safe | Verdict::Unknown) {
         return None;
     }
@@ -103,7 +110,7 @@ fn add_plans(
     if now.none() {
         document.ways.extend(as_it_is(document, request, now));
         if document.ways.is_empty() {
-            // Nothing that is tried here helps against what is left.
+            // None of the supported changes addresses the remaining findings.
             let worst = Finding::deciding(&document.findings);
             let worst = worst.filter(|finding| finding.severity == Severity::Unsafe);
             document.no_way_out.extend(worst.map(|finding| finding.message.clone().into()));
@@ -132,7 +139,7 @@ fn add_plans(
         ways.push((way, request.clone()));
     }
     ways.sort_by_key(|(way, _)| way.downtime.len());
-    // The shorter one is worth a place only if it is the better one in some way.
+    // The second plan has at least as much downtime, so keep it only if it has fewer commands.
     if let [(first, _), (second, _)] = ways.as_slice()
         && second.before.len() >= first.before.len()
     {
@@ -150,8 +157,8 @@ fn add_plans(
     drain
 }
 
-/// The ways out of a drain, each with its drain; the document gets the reasons where there is none
-/// without downtime.
+/// Returns the plans, each with its drain request. If no plan avoids downtime, records the reasons
+/// in `document`.
 fn search_ways(
     document: &mut DrainPreflight,
     mut search: Search<'_>,
@@ -165,11 +172,11 @@ fn search_ways(
     for goal in goals {
         let changes = search.solve(goal);
         let Some(judged) = search.judge(&changes) else { continue };
-        // The reasons are those of the best way, which comes first.
+        // Report the reasons for the best plan, which is the first.
         if ways.is_empty() && (judged.problems.open > 0 || !judged.problems.downtime.is_empty()) {
             document.no_way_out = reasons::reasons(&search, &judged);
         }
-        // More replicas that leave others without a node are no way out.
+        // Reject a scale-up that leaves pods of other workloads without a node.
         let crowds = now.open == 0 && crowds_out(document, &judged, &changes);
         if crowds {
             let why = "Additional replicas would use the capacity that other evicted pods need";
@@ -193,13 +200,13 @@ fn search_ways(
     ways
 }
 
-/// The drain as it was asked for, where it finishes and nothing can be done before it.
+/// Returns a plan that runs the drain unchanged, if it finishes and no preparation would help.
 fn as_it_is(document: &DrainPreflight, request: &Request, now: Problems) -> Option<Way> {
     let mut findings = document.findings.iter();
     let helps = |finding: &Finding| {
         let remedy = &finding.remedy;
         finding.counts()
-            // Whether a rollout keeps its pods away was tried.
+            // The search has already tried a rollout that keeps these pods off the node.
             && finding.code != Code::ReplacementReturns
             && matches!(remedy.helps, Helps::First | Helps::Before)
             && !remedy.text.is_empty()
@@ -235,7 +242,7 @@ fn as_it_is(document: &DrainPreflight, request: &Request, now: Problems) -> Opti
     })
 }
 
-/// Whether more replicas of some workloads leave pods of others Pending.
+/// Returns whether the changes leave pods Pending in workloads that were not scaled up.
 fn crowds_out(document: &DrainPreflight, judged: &Judged, changes: &[Change]) -> bool {
     let scaled = changes.iter().filter_map(|change| match change {
         Change::Scale(workload, _) => Some(workload.to_string()),
@@ -246,8 +253,8 @@ fn crowds_out(document: &DrainPreflight, judged: &Judged, changes: &[Change]) ->
     pending.any(|key| !document.after.pending.contains(key) && !scaled.contains(key))
 }
 
-/// Whether it depends on the answer of a webhook how the drain ends. One of an operator moves the pod
-/// once it has refused its eviction: nothing is learned from a dry run.
+/// Returns whether the drain's outcome depends on a webhook's response. Operators' webhooks are
+/// excluded: they deny the eviction and then move the pod, so a dry run proves nothing.
 fn webhooks_may_refuse(document: &DrainPreflight) -> bool {
     document.findings.iter().any(|finding| {
         finding.code == Code::WebhookBlocksEviction
@@ -256,7 +263,7 @@ fn webhooks_may_refuse(document: &DrainPreflight) -> bool {
     })
 }
 
-/// The drain as it was asked for, where it finishes and no change helps.
+/// Returns a plan that runs the drain unchanged, for use after the search found no helpful change.
 fn without_change(
     snapshot: &Snapshot,
     found: &Found<'_>,
@@ -268,10 +275,10 @@ fn without_change(
     as_it_is(&document, request, now).map(|way| (way, request.clone()))
 }
 
-/// Has a dry run of the drain come before it, which asks the webhooks and evicts nothing.
+/// Adds a server-side dry run before the drain. It calls the webhooks but evicts nothing.
 fn ask_webhooks(way: &mut Way, drain: &Request) {
     way.certainty = Certainty::Possible;
-    // Several drains in a row would each need their own.
+    // Consecutive drains would each need their own dry run.
     if way.in_two_parts || drain.in_turn() {
         return;
     }
@@ -286,7 +293,7 @@ fn ask_webhooks(way: &mut Way, drain: &Request) {
     way.before.push(Command::new(&drain.kubectl, Action::Drain(dry_run)));
 }
 
-/// The cluster as it is if webhooks approve the evictions on which nobody has asked them.
+/// Returns a snapshot in which webhooks allow every eviction that has no recorded response.
 fn where_webhooks_agree(snapshot: &Snapshot, request: &Request) -> Snapshot {
     let mut answers = Answers::clone(&snapshot.answers);
     for pod in request.nodes.iter().flat_map(|node| snapshot.pods.seen_on(node)) {
@@ -297,10 +304,11 @@ fn where_webhooks_agree(snapshot: &Snapshot, request: &Request) -> Snapshot {
     Snapshot { answers: Arc::new(answers), ..snapshot.clone() }
 }
 
-/// Of so many causes that block nodes of a plan a way out is searched for.
+/// Maximum number of distinct causes of blocked nodes for which a plan is searched.
 const CAUSES: usize = 3;
 
-/// Adds to a plan how the nodes drain that do not as the cluster is: once for each cause.
+/// Adds remediation plans to the blocked nodes of a `DrainPlan`. Nodes that are blocked for the
+/// same cause share one search.
 pub fn add_to_plan(
     plan: &mut DrainPlan,
     snapshot: &Snapshot,
@@ -359,7 +367,7 @@ fn way(search: &Search<'_>, found: &Found<'_>, changes: &[Change], judged: &Judg
     let quorums = Vec::from_iter(downtime.iter().filter(|down| down.fate == Fate::MayLoseQuorum));
     fewer_replicas.retain(|fewer| quorums.iter().all(|down| down.name != fewer.name));
     let mut remarks = plan::remarks(document);
-    // Its losses are those of the worst case then.
+    // With unverified conditions, the reported losses are the worst case and may not occur.
     if let Some(provided) = &document.header.provided {
         remarks.push(format!("It is unknown whether {}", provided.conditions()));
         for down in downtime.iter_mut().filter(|down| down.fate == Fate::NoReadyPod) {

@@ -1,5 +1,5 @@
-//! What an operator does for a pod that its own disruption budget holds: nobody else may change
-//! that budget.
+//! Builds a plan for pods that are blocked by an operator's own PDB. The operator reverts edits to
+//! that PDB, so the plan asks the operator to release the pod.
 
 use std::collections::BTreeMap;
 
@@ -15,8 +15,8 @@ use crate::gpustack::install::Found;
 
 use super::{in_words, problem};
 
-/// The drain after the steps of the operators whose budgets hold it up; how long these take, and
-/// whether they do it, is theirs to say.
+/// Returns a plan that runs each operator's step and then drains. The plan is never certain,
+/// because the operator decides whether and when to act.
 pub fn way(
     document: &DrainPreflight,
     snapshot: &Snapshot,
@@ -55,8 +55,8 @@ pub fn way(
 
 type Name = (String, String);
 
-/// For each budget over a pod that stays the step of its operator; `None` where one has none that a
-/// command does.
+/// Returns the operator's step for each PDB that blocks a pod. Returns `None` unless every blocked
+/// pod has a step that a command can perform.
 fn steps(
     document: &DrainPreflight,
     snapshot: &Snapshot,
@@ -75,7 +75,8 @@ fn steps(
     (!steps.is_empty()).then_some(steps)
 }
 
-/// Whether a command changes something by itself, and does not only show or open it.
+/// Returns whether a command modifies the cluster, as opposed to showing an object or opening an
+/// editor.
 fn changes(command: &[String]) -> bool {
     match command {
         [program, verb, ..] if program == "kubectl" => {
@@ -86,7 +87,7 @@ fn changes(command: &[String]) -> bool {
     }
 }
 
-/// What takes back that one more replica runs.
+/// Returns the command that reverts a scale-up by one replica.
 fn undone(command: &[String]) -> Option<Vec<String>> {
     const REPLICAS: &str = "--replicas=";
     let replicas = command.iter().find_map(|word| word.strip_prefix(REPLICAS))?;

@@ -1,4 +1,4 @@
-//! What is wrong with a drain, read from its document.
+//! Extracts the problems that a plan should fix from a drain's result.
 
 use std::collections::BTreeSet;
 
@@ -19,59 +19,60 @@ use crate::gpustack::models;
 use crate::kubernetes::drain::{self, Filtered};
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
-/// Something that a change may help against.
+/// A problem that a change may fix.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Problem {
-    /// kubectl asks for a flag.
+    /// kubectl refuses to drain without this flag.
     Refused(&'static str),
-    /// A pod stays.
+    /// A pod is not removed from the node.
     Stays {
         namespace: String,
         workload: Option<WorkloadKey>,
-        /// Names of the budgets over it.
+        /// Names of the PDBs that select the pod.
         budgets: Vec<String>,
     },
-    /// Pods may take longer to stop than the drain waits.
+    /// Pods may take longer to terminate than `--timeout` allows.
     Slow,
-    /// A model that GPUStack serves is evicted, or would have to be.
+    /// The drain evicts a GPUStack model pod, or is blocked by one.
     Model,
-    /// A workload has no Ready pod for so long.
+    /// A workload has no Ready pod for the given duration.
     Down(WorkloadKey, Length),
-    /// Pods of a Deployment may come back to the drained node.
+    /// Pods of a Deployment may be rescheduled onto the drained node.
     Returns(WorkloadKey),
 }
 
-/// A workload that goes down, and for how long.
+/// A workload that goes down, and the duration of its outage.
 pub type Outage = (WorkloadKey, Length);
 
-/// What is wrong with a drain.
+/// All problems of one drain, with the totals that the search scores.
 #[derive(Debug, Default)]
 pub struct Problems {
-    /// What changes may help against.
+    /// The problems that changes may fix.
     pub list: Vec<Problem>,
-    /// What goes down, and until when.
+    /// What goes down, and for how long.
     pub downtime: Vec<Downtime>,
-    /// 0 where the drain finishes for certain, else one more than the pods that stay.
+    /// 0 if the drain is certain to finish, otherwise 1 plus the number of pods that remain.
     pub open: usize,
-    /// Pods that may find no node until the uncordon.
+    /// Number of pods that may stay Pending until the uncordon.
     pub pending: usize,
-    /// Workloads whose pods may come back to the drained node.
+    /// Workloads whose pods may be rescheduled onto the drained node.
     pub returning: Vec<String>,
 }
 
 impl Problems {
-    /// How much goes down, for how long, and how much may do so with the machine.
+    /// Returns the number of outages, the sum of their `Length` ranks, and the number of workloads
+    /// whose pods may return to the node and stop when it shuts down.
     pub fn down(&self) -> (usize, usize, usize) {
         let length = self.downtime.iter().map(|down| down.length as usize).sum();
         (self.downtime.len(), length, self.returning.len())
     }
 
-    /// Whether the drain finishes, and nothing goes down in it or after it.
+    /// Returns whether the drain finishes with no downtime during or after it.
     pub fn none(&self) -> bool {
         self.open == 0 && self.down() == (0, 0, 0)
     }
 
-    /// The workloads that go down.
+    /// Returns the workloads that go down.
     pub fn outages(&self) -> impl Iterator<Item = Outage> {
         self.list.iter().filter_map(|problem| match problem {
             Problem::Down(workload, length) => Some((workload.clone(), *length)),
@@ -79,7 +80,7 @@ impl Problems {
         })
     }
 
-    /// Adds those of the first part of a drain.
+    /// Merges in the problems from the first part of a two-part drain.
     pub fn add(&mut self, first: Self) {
         for down in first.downtime {
             if !self.downtime.contains(&down) {
@@ -97,7 +98,7 @@ impl Problems {
     }
 }
 
-/// Reads the document of a drain from this cluster.
+/// Collects the problems from the result of a drain of `snapshot`.
 pub fn of(document: &DrainPreflight, snapshot: &Snapshot, request: &Request) -> Problems {
     let mut problems = Problems::default();
     let mut stay = 0;
@@ -159,7 +160,7 @@ pub fn of(document: &DrainPreflight, snapshot: &Snapshot, request: &Request) -> 
     problems
 }
 
-/// The workloads of which a pod may come back to the drained node.
+/// Returns the workloads whose pods may be rescheduled onto the drained node.
 pub fn returning(document: &DrainPreflight) -> impl Iterator<Item = &ObjectRef> {
     let returns = |finding: &&Finding| {
         finding.code == Code::ReplacementReturns
@@ -188,8 +189,8 @@ fn of_pod(row: &EvictionRow, snapshot: &Snapshot, request: &Request) -> Option<P
     })
 }
 
-/// Whether a pod that stays Terminating keeps its name from the next one of its workload, which a
-/// ReplicaSet's pods do not share.
+/// Returns whether a pod stuck in Terminating blocks its replacement by holding its name. This does
+/// not apply to ReplicaSets, whose pods get unique names.
 fn takes_the_name(row: &EvictionRow, snapshot: &Snapshot, loss: &WorkloadLoss) -> bool {
     let pod = snapshot.pods.find(&row.namespace, row.first_name());
     let workload = pod.and_then(|pod| workloads::key(snapshot, pod));
@@ -206,7 +207,7 @@ fn left_terminating(left: &[&EvictionRow]) -> Option<Downtime> {
     }
 }
 
-/// A pod that is evicted, and that nothing recreates.
+/// Returns the downtime of an evicted pod that will not, or may not, be recreated.
 fn lost(row: &EvictionRow, snapshot: &Snapshot) -> Option<Downtime> {
     let pod = snapshot.pods.find(&row.namespace, &row.pod)?;
     if row.owner.is_some() || pod.finished() || models::is_made_by_gpustack(pod) {
@@ -222,7 +223,7 @@ fn lost(row: &EvictionRow, snapshot: &Snapshot) -> Option<Downtime> {
     }
 }
 
-/// A model that GPUStack serves from the node alone.
+/// Builds the downtime entry for a model that GPUStack serves only from the drained node.
 pub fn of_model(model: &str, until: String) -> Downtime {
     Downtime {
         length: Length::UntilReplaced,
@@ -263,7 +264,7 @@ fn no_endpoint(row: &UnservedRow, by: DrainedBy) -> Option<Downtime> {
 /// Returns the workloads whose outage does not count against the verdict.
 pub fn tolerated_outages(document: &DrainPreflight) -> BTreeSet<WorkloadKey> {
     let counting = Vec::from_iter(document.findings.iter().filter(|finding| finding.counts()));
-    // A finding about a PDB, a webhook or an API may be due to any workload.
+    // A finding about a PDB, a webhook or an API may be caused by any workload's outage.
     let about_a_loss = |finding: &&Finding| document.losses.iter().any(|loss| loss.is(finding));
     if !counting.iter().all(about_a_loss) {
         return BTreeSet::new();

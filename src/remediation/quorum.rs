@@ -1,5 +1,7 @@
-//! The PDB of a StatefulSet often guards a quorum, which no object tells. A way that overrides it
-//! and leaves no majority may take the workload down, though a pod stays Ready.
+//! Detects plans that may cost a StatefulSet its quorum.
+//!
+//! A StatefulSet's PDB often protects a quorum, although no API object says so. A plan that loosens
+//! the PDB and leaves no majority may take the workload down even though a pod stays Ready.
 
 use crate::checks::drain::preflight::Request;
 use crate::cluster::snapshot::Snapshot;
@@ -10,7 +12,7 @@ use crate::kubernetes::eviction;
 
 use super::change::Change;
 
-/// The StatefulSets that these changes of the cluster `base` leave so.
+/// Returns the downtime of StatefulSets that lose their majority once `changes` loosen their PDBs.
 pub fn at_risk(
     document: &DrainPreflight,
     base: &Snapshot,
@@ -24,7 +26,8 @@ pub fn at_risk(
     lost.map(|loss| downtime(request, loss)).collect()
 }
 
-/// Without any Ready pod it is down anyway.
+/// Returns whether a workload with three or more replicas loses its majority. One with no Ready pod
+/// is excluded, because it already counts as down.
 fn lacks_majority(loss: &WorkloadLoss) -> bool {
     loss.wanted >= 3 && !loss.is_down() && 2 * loss.lowest <= loss.wanted
 }
@@ -35,7 +38,7 @@ fn is_member(row: &EvictionRow, loss: &WorkloadLoss) -> bool {
         && owner.is_some_and(|owner| (&owner.kind, &owner.name) == (&loss.kind, &loss.name))
 }
 
-/// Whether a changed PDB over the pod required more Ready pods than are left.
+/// Returns whether a changed PDB that selects the pod required more Ready pods than remain.
 fn overrides_budget(
     base: &Snapshot,
     changes: &[Change],

@@ -1,4 +1,4 @@
-//! What makes a way out impossible.
+//! Explains why no plan fixes a drain.
 
 use super::WorkloadKey;
 use super::problem::Problem;
@@ -6,7 +6,7 @@ use super::search::{Judged, Search};
 use crate::document::finding::{Finding, Severity};
 use crate::document::hindrance::Hindrance;
 
-/// Why these problems are left, a sentence each.
+/// Returns a one-sentence reason for each remaining problem, without duplicates.
 pub fn reasons(search: &Search<'_>, judged: &Judged) -> Vec<Hindrance> {
     let mut reasons: Vec<Hindrance> = Vec::new();
     let by_none =
@@ -44,7 +44,7 @@ fn reason(search: &Search<'_>, judged: &Judged, problem: &Problem) -> Option<Hin
 }
 
 fn cannot_scale(search: &Search<'_>, workload: &WorkloadKey) -> Option<String> {
-    // A restart sorts before a scale-up. It gets further, so its reason is the more specific one.
+    // A restart sorts before a scale-up. It passes more checks, so its reason is more specific.
     let mut impossible = search.impossible.iter();
     impossible
         .find(|(change, _)| change.adds_pod_to() == Some(workload))

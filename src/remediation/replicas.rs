@@ -18,7 +18,8 @@ use crate::simulation::model::next_spec;
 /// Raises the replica count of a workload, and returns its new pods, which have no node yet.
 ///
 /// # Errors
-/// Fails without evidence that it tolerates more pods, or if the change would not take effect.
+/// Fails if there is no evidence that the workload tolerates more pods, or if the change would not
+/// take effect.
 pub fn scale(
     snapshot: &mut Snapshot,
     before: &Before<'_>,
@@ -108,10 +109,10 @@ pub fn set_by_another(snapshot: &Snapshot, key: &WorkloadKey) -> Result<(), Stri
     Ok(())
 }
 
-/// What `kubectl scale` has to name for a workload: of the ReplicaSet of an Argo Rollout, the Rollout.
+/// Returns the target for `kubectl scale`: the workload itself, or the Argo Rollout that owns it.
 ///
 /// # Errors
-/// Its owner writes the number back, and does not just pass its own on.
+/// Fails if the workload's owner would revert the replica count and cannot be scaled in its place.
 pub fn scaled_through(snapshot: &Snapshot, key: &WorkloadKey) -> Result<WorkloadKey, String> {
     let set =
         snapshot.replica_sets.find(&key.namespace, &key.name).filter(|_| key.kind == "ReplicaSet");
@@ -154,7 +155,7 @@ pub fn within_quotas(
     Ok(())
 }
 
-/// Writes the number into the workload, and into the ReplicaSet of a Deployment.
+/// Sets `spec.replicas` on the workload and, for a Deployment, on its ReplicaSet.
 fn raise(
     snapshot: &mut Snapshot,
     key: &WorkloadKey,
@@ -183,7 +184,8 @@ fn raise(
     Ok(())
 }
 
-/// One more pod of the same controller, without a node. Admission may have changed since the first.
+/// Builds an unscheduled pod of the same controller as `model`. Its spec may differ, because
+/// admission may have changed since `model` was created.
 pub fn another(snapshot: &Snapshot, model: &Pod, name: String) -> Pod {
     let mut pod = model.clone();
     pod.metadata.name = name;

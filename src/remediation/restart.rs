@@ -1,8 +1,9 @@
 //! Moves the only pod of a Deployment off a cordoned node with `kubectl rollout restart`.
 //!
 //! With one replica and `maxUnavailable: 0`, the Deployment controller creates the new pod, waits
-//! until it is available, and only then deletes the old one (`pkg/controller/deployment/rolling.go`).
-//! The replica count does not change, so autoscalers have nothing to revert.
+//! until it is available, and only then deletes the old one
+//! (`pkg/controller/deployment/rolling.go`). The replica count does not change, so autoscalers have
+//! nothing to revert.
 
 use crate::catalog::operators;
 use crate::cluster::ids::PodId;

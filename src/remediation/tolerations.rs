@@ -1,5 +1,5 @@
-//! Pods that tolerate a cordon may come back to the drained node. Without that toleration a rollout
-//! moves them, and they stay away.
+//! Keeps a Deployment's pods off a drained node. Pods that tolerate the cordon taint may be
+//! rescheduled onto it, and a rollout without that toleration moves them away for good.
 
 use std::slice;
 
@@ -16,11 +16,11 @@ use crate::simulation::extra_pod::{self, Method};
 
 use super::{replicas, what_if};
 
-/// The taints that Kubernetes itself puts on nodes that cannot take pods.
+/// Prefix of the taints that Kubernetes puts on nodes that cannot accept pods.
 const OF_KUBERNETES: &str = "node.kubernetes.io/";
 
-/// The tolerations of a Deployment's pods, and those with which they stay off a cordoned node and may
-/// go to all others; `None` where they do so already.
+/// Returns a Deployment's current tolerations, and new ones that exclude cordoned nodes but still
+/// cover the custom taints tolerated today. Returns `None` if it does not tolerate a cordon.
 pub fn without_cordon(
     before: &Before<'_>,
     workload: &WorkloadKey,
@@ -48,7 +48,7 @@ pub fn without_cordon(
     Some((all.to_vec(), kept))
 }
 
-/// What `kubectl patch --type=merge` takes.
+/// Builds the body for `kubectl patch --type=merge` that sets the pod template's tolerations.
 pub fn patch(tolerations: &[Toleration]) -> Value {
     let written = tolerations.iter().map(|toleration| {
         let words = [
@@ -66,10 +66,10 @@ pub fn patch(tolerations: &[Toleration]) -> Value {
     json!({"spec": {"template": {"spec": {"tolerations": written}}}})
 }
 
-/// The cluster after a rollout that takes the toleration of a cordon from the pods of a Deployment.
+/// Returns the cluster after a rollout that removes a Deployment's toleration of the cordon taint.
 ///
 /// # Errors
-/// Why the rollout does not go through, or takes the workload down.
+/// Fails if the rollout would not complete, or would take the workload down.
 pub fn rolled_out(snapshot: Snapshot, workload: &WorkloadKey) -> Result<Snapshot, String> {
     let (namespace, name) = (&workload.namespace, &workload.name);
     replicas::set_by_another(&snapshot, workload)?;
@@ -88,7 +88,7 @@ fn deployment<'a>(snapshot: &'a Snapshot, workload: &WorkloadKey) -> Option<&'a 
     found.filter(|_| workload.kind == "Deployment")
 }
 
-/// Whether a rollout replaces all pods, and leaves one Ready at any time.
+/// Checks that a rollout can replace all pods while keeping at least one Ready.
 fn goes_through(
     before: &Before<'_>,
     workload: &WorkloadKey,

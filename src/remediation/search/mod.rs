@@ -1,5 +1,16 @@
-//! Looks for changes with which a drain finishes, and takes as little down as possible: each is
-//! tried in the simulation.
+//! Searches for changes that let a drain finish with as little downtime as possible.
+//!
+//! The search is greedy. It simulates the drain, takes the first unsolved problem, and simulates
+//! each candidate change for that problem on top of the changes chosen so far. Among the candidates
+//! that remove the problem, it keeps the one with the lowest score: fewest stuck pods first, then
+//! downtime and cost in the order that the goal sets. A problem that no candidate removes is
+//! skipped, and retried after another change succeeds. When no problem is left to try, a backward
+//! pass drops redundant changes. The result is not guaranteed to be optimal.
+//!
+//! Candidates are evaluated with a quick simulation, and the result is checked with a full one. If
+//! the full simulation is worse, the search runs once more, starting from that result. Evaluations
+//! are cached and count against a fixed work budget. A large drain cannot afford one simulation per
+//! workload, so `outages` handles all of its outages in a batch.
 
 mod outages;
 
@@ -27,26 +38,26 @@ use super::last;
 use super::problem::{self, Problem, Problems};
 use super::{quorum, replicas, restart, tolerations};
 
-/// So much work at most, as the pods of all clusters that are judged: some hundred drains of a cluster
-/// with 4,000 pods. An answer must not wait for longer, and may not hang on how fast a machine is.
+/// Search budget, counted in simulated pods: about 100 drains of a cluster with 4,000 pods. It
+/// bounds the response time without making results depend on machine speed.
 const WORK: usize = 400_000;
 
-/// A small cluster counts as one with so many pods.
+/// Minimum number of pods that one evaluation is charged against the budget.
 const LEAST: usize = 3_000;
 
-/// A drain of more pods is large: it takes too long to simulate it again for each workload.
+/// Number of pods on the drained nodes above which one simulation per workload is too slow.
 const LARGE: usize = 60;
 
-/// At most so many times what seemed to have no solution is tried again after another change.
+/// Maximum number of retries, such as of unsolved problems after another change succeeds.
 const RETRIES: usize = 12;
 
-/// A budget that lacks more healthy pods than this is not helped by more replicas.
+/// Maximum number of replicas to add so that a PDB allows an eviction.
 const LACKING: i64 = 5;
 
-/// How far changes are from the goal; the least is the best.
+/// Distance of a set of changes from the goal, compared lexicographically. Lower is better.
 type Score = (usize, (usize, usize, usize), usize);
 
-/// What a way has to achieve.
+/// What the search optimizes for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Goal {
     /// The drain finishes, with the least downtime.
@@ -55,29 +66,29 @@ pub enum Goal {
     Finishes,
 }
 
-/// A drain from a cluster with changes.
+/// The result of simulating the drain with a set of changes.
 #[derive(Debug)]
 pub struct Judged {
     pub document: DrainPreflight,
-    /// What is wrong with it.
+    /// The problems that remain.
     pub problems: Problems,
-    /// The drain of all other pods before it, where a workload goes last.
+    /// The command that first drains all other pods, if one workload is evicted last.
     pub first_drain: Option<String>,
-    /// The budgets of the cluster with the changes.
+    /// The PDBs after the changes.
     pub budgets: Vec<PodDisruptionBudget>,
-    /// How many replicas of the workloads that gain some are Ready before the drain.
+    /// Ready replicas before the drain, for each workload that gains some.
     pub ready: Vec<(WorkloadKey, i64)>,
 }
 
-/// The search for one drain.
+/// The state of the search for one drain.
 pub struct Search<'a> {
-    /// The clusters that it looks at.
+    /// Builds the modified clusters to simulate.
     pub clusters: Clusters<'a>,
-    /// The drain as it was asked for.
+    /// The original drain request.
     pub request: &'a Request,
     found: &'a Found<'a>,
     judged: BTreeMap<(bool, Vec<Change>), Option<Rc<Judged>>>,
-    /// Changes that are impossible, and why.
+    /// Changes that cannot be applied, each with the reason.
     pub impossible: BTreeMap<Change, String>,
     /// Whether a restart is a candidate. It is none before a run over a whole pool, which would
     /// evict the moved pod from its next node.
@@ -90,7 +101,7 @@ pub struct Search<'a> {
 }
 
 impl<'a> Search<'a> {
-    /// Begins a search.
+    /// Creates a search with an empty cache and a full budget.
     pub fn new(base: &'a Snapshot, found: &'a Found<'a>, request: &'a Request) -> Self {
         let clusters = Clusters { base, before: Before::new(base), request };
         let pods = request.nodes.iter().flat_map(|node| clusters.base.pods.seen_on(node));
@@ -108,7 +119,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Takes over the judgement of the drain without changes.
+    /// Seeds the cache with the existing result of the unchanged drain.
     pub fn start_from(&mut self, document: &DrainPreflight) {
         let judged = Judged {
             problems: problem::of(document, self.clusters.base, self.request),
@@ -117,25 +128,25 @@ impl<'a> Search<'a> {
             budgets: self.clusters.base.budgets.seen().to_vec(),
             ready: Vec::new(),
         };
-        // A restart would end the very work for which a drainer waits.
+        // A restart would interrupt the work that the drainer is waiting for.
         self.may_restart &=
             document.findings.iter().all(|finding| finding.code != Code::PodAwaited);
         self.tolerated = problem::tolerated_outages(document);
         self.judged.insert((false, Vec::new()), Some(Rc::new(judged)));
     }
 
-    /// Whether the search has taken long enough.
+    /// Returns whether the search budget is used up.
     fn exhausted(&self) -> bool {
         self.work > WORK
     }
 
-    /// The changes that come closest to the goal.
+    /// Returns the best set of changes found for the goal. Problems may remain.
     pub fn solve(&mut self, goal: Goal) -> Vec<Change> {
         let changes = self.solve_quickly(Vec::new(), goal);
         let quick = self.judge_quickly(&changes);
         let full = self.judge(&changes);
         match (quick, full) {
-            // What seldom happens is seen by a full judgement alone.
+            // Only the full simulation finds rare outcomes.
             (Some(quick), Some(full)) if worse(&full.problems, &quick.problems) => {
                 self.solve_quickly(changes, goal)
             }
@@ -154,7 +165,7 @@ impl<'a> Search<'a> {
         changes
     }
 
-    /// Solves a problem by the change that leaves least, then the next one.
+    /// Solves the problems one at a time, greedily choosing the best-scoring change for each.
     fn solve_one_after_the_other(&mut self, mut changes: Vec<Change>, goal: Goal) -> Vec<Change> {
         let mut unsolved = BTreeSet::new();
         let mut solved = 0;
@@ -170,7 +181,7 @@ impl<'a> Search<'a> {
                     if solved < RETRIES {
                         unsolved.clear();
                     }
-                    // Two problems may be solved in turn by what brings the other one back.
+                    // Stop a cycle in which the fix for each of two problems brings the other back.
                     if solved > 2 * RETRIES {
                         break;
                     }
@@ -219,7 +230,7 @@ impl<'a> Search<'a> {
         best.map(|(_, changes)| changes)
     }
 
-    /// Leaves out every change without which it comes to the same.
+    /// Drops redundant changes.
     fn needed(&mut self, mut changes: Vec<Change>, goal: Goal) -> Vec<Change> {
         for change in changes.clone().iter().rev() {
             if self.exhausted() {
@@ -239,7 +250,7 @@ impl<'a> Search<'a> {
         changes
     }
 
-    /// What may help against a problem.
+    /// Returns the candidate changes for a problem.
     fn options(&self, problem: &Problem, now: &Judged) -> Vec<Change> {
         let mut options = match problem {
             Problem::Refused(flag) => return vec![Change::Flag(flag)],
@@ -272,13 +283,13 @@ impl<'a> Search<'a> {
 
     /// Returns a restart of the workload, if that is a candidate.
     fn restart(&self, workload: &WorkloadKey) -> Option<Change> {
-        // Without a cordon of all nodes first, the new pod may start on one that is drained next.
+        // Unless all nodes are cordoned first, the new pod may start on one that is drained next.
         let possible = self.may_restart && !self.request.in_turn();
         (possible && restart::applies(self.clusters.base, workload))
             .then(|| Change::Restart(workload.clone()))
     }
 
-    /// The changes that leave more nodes to the replacements.
+    /// Returns the changes that make more nodes available to replacement pods.
     fn more_room(&self) -> Vec<Change> {
         let several = self.request.nodes.len() > 1 && !self.request.one_by_one;
         let mut options = Vec::from_iter(several.then_some(Change::OneByOne));
@@ -300,7 +311,7 @@ impl<'a> Search<'a> {
         let rows = now.document.evictions.iter();
         let alike =
             || rows.clone().filter(|row| row.namespace == namespace && row.budgets == budgets);
-        // Who waits for somebody's hands, such as to be unsealed, needs those that are left.
+        // If a peer is waiting for manual action, such as unsealing, the remaining pods must stay.
         if alike().any(|row| self.lacks_one_that_waits(row)) {
             return Vec::new();
         }
@@ -331,7 +342,7 @@ impl<'a> Search<'a> {
         options
     }
 
-    /// Whether another pod beside this one is not Ready until somebody has done something.
+    /// Returns whether a peer of this pod is not Ready and needs manual action to become Ready.
     fn lacks_one_that_waits(&self, row: &EvictionRow) -> bool {
         let base = self.clusters.base;
         let info = row.pod_in(base).and_then(|pod| operators::of_pod(base, pod));
@@ -340,7 +351,7 @@ impl<'a> Search<'a> {
         })
     }
 
-    /// Whether a pod is not Ready, and not because it has only just started.
+    /// Returns whether a pod is not Ready and did not start within the last ten minutes.
     fn never_ready(&self, row: &EvictionRow) -> bool {
         const STARTS: i64 = 600;
         let snapshot = self.clusters.base;
@@ -350,7 +361,7 @@ impl<'a> Search<'a> {
         !pod.ready() && age.is_none_or(|age| age > STARTS)
     }
 
-    /// The drain with these changes; `None` where one of them is impossible.
+    /// Runs the full simulation with these changes. Returns `None` if one cannot be applied.
     pub fn judge(&mut self, changes: &[Change]) -> Option<Rc<Judged>> {
         let before = std::mem::replace(&mut self.quick, false);
         let judged = self.judge_as_now(changes);
@@ -371,7 +382,7 @@ impl<'a> Search<'a> {
             return known.clone();
         }
         self.work += match changes.contains(&Change::OneByOne) {
-            // Each node is drained from several clusters.
+            // This costs more, because each node's drain is simulated from several cluster states.
             true => WORK / 4,
             false => self.clusters.base.pods.seen().len().max(LEAST),
         };
@@ -386,7 +397,7 @@ impl<'a> Search<'a> {
         judged
     }
 
-    /// Whether a workload could run more replicas if a node had room for them.
+    /// Returns whether the change could add its pods, assuming that a node has room for them.
     pub fn possible_with_room(&self, change: &Change) -> bool {
         let Clusters { base, before, request } = &self.clusters;
         match change {
@@ -400,7 +411,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// The same where the scheduler puts new pods elsewhere.
+    /// Returns whether the result is no worse when new pods are placed with the seed `draw`.
     pub fn holds(&self, changes: &[Change], judged: &Judged, draw: usize) -> bool {
         self.judge_anew(changes, draw, true)
             .is_ok_and(|other| !worse(&other.problems, &judged.problems))
@@ -412,7 +423,7 @@ impl<'a> Search<'a> {
         draw: usize,
         quick: bool,
     ) -> Result<Judged, super::altered::Refused> {
-        // Each cluster with more pods is a copy of all pods, so it must not outlive its judgement.
+        // A cluster with added pods copies every pod, so free it when this evaluation ends.
         let arena = Arena::new();
         let mut before = self.clusters.with(changes, draw, &arena)?;
         let request = self.request_with(changes);
@@ -456,7 +467,8 @@ impl<'a> Search<'a> {
         })
     }
 
-    /// The workloads that are scaled, and those whose pods waited for a node that is uncordoned.
+    /// Returns the Ready count of each workload that gains Ready pods, either from a scale-up or
+    /// because its Pending pods fit on an uncordoned node.
     fn ready(&self, before: &Before<'_>, changes: &[Change]) -> Vec<(WorkloadKey, i64)> {
         let count = |before: &Before<'_>, workload: &WorkloadKey| {
             let made = before.of_workload(workload);
@@ -481,7 +493,7 @@ impl<'a> Search<'a> {
         more.map(|(ready, workload)| (workload, ready)).collect()
     }
 
-    /// The drain with the flags that are among the changes.
+    /// Returns the drain request with the changes to its flags applied.
     pub fn request_with(&self, changes: &[Change]) -> Request {
         let mut request = self.request.clone();
         for change in changes {
@@ -512,11 +524,10 @@ impl<'a> Search<'a> {
     }
 }
 
-/// Seconds after its grace period from which a pod that is still there has surely been stopped, or
-/// never will be.
+/// Seconds past the grace period after which a Terminating pod has either stopped or never will.
 const LONG_ENDED: i64 = 60;
 
-/// Has the drain pass over the pods that GPUStack makes: their own `--force` is not needed then.
+/// Excludes the pods that GPUStack creates from the drain, so that they do not require `--force`.
 fn leave_models(request: &mut Request) {
     const FLAG: &str = "--pod-selector=";
     let words = &mut request.flag_words;
@@ -532,7 +543,7 @@ fn leave_models(request: &mut Request) {
 
 fn score(changes: &[Change], problems: &Problems, goal: Goal) -> Score {
     let down = problems.down();
-    // More replicas that push others out are none.
+    // Penalize Pending pods, because added replicas that displace other pods gain nothing.
     let cost = changes.iter().map(Change::cost).sum::<usize>() + 2 * problems.pending;
     match goal {
         Goal::NothingDown => (problems.open, down, cost),

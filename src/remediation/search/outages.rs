@@ -1,4 +1,5 @@
-//! Avoids the outages of a large drain all at once, with a few simulations however many there are.
+//! Handles all outages of a large drain in a batch, so that the number of simulations does not grow
+//! with the number of workloads.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +13,7 @@ use crate::remediation::crowds_out;
 use crate::remediation::problem::Outage;
 
 impl Search<'_> {
-    /// Scales up all workloads that go down, alone or after a change that makes room for them.
+    /// Adds a pod to each workload that goes down, if necessary after a change that frees capacity.
     pub(super) fn solve_outages_together(&mut self, changes: Vec<Change>) -> Vec<Change> {
         let mut best = self.scaled_up(changes.clone());
         for option in self.more_room().into_iter().take(RETRIES) {
@@ -28,18 +29,19 @@ impl Search<'_> {
         best
     }
 
-    /// One that may not run another replica is down for a moment however much room there is.
+    /// Returns whether more capacity could shorten or prevent the outage. A workload that cannot
+    /// run an extra pod is down until its replacement is Ready, regardless of capacity.
     fn room_may_help(&self, (workload, length): &Outage) -> bool {
         *length > Length::UntilReplaced || self.possible_with_room(&self.extra_pod(workload, &[]))
     }
 
-    /// Returns the mildest change that gives the workload a pod on another node.
+    /// Returns the least disruptive change that gives the workload a pod on another node.
     fn extra_pod(&self, workload: &WorkloadKey, changes: &[Change]) -> Change {
         let restart = self.restart(workload).filter(|_| !changes.contains(&Change::OneByOne));
         restart.unwrap_or_else(|| Change::Scale(workload.clone(), 1))
     }
 
-    /// The changes with another replica of each workload that this keeps up.
+    /// Returns `changes` plus an extra pod for each workload whose outage that prevents.
     fn scaled_up(&mut self, changes: Vec<Change>) -> Vec<Change> {
         let before = self.outages(&changes);
         let open = before.iter().filter(|(workload, _)| !self.tolerated.contains(workload));
@@ -53,7 +55,7 @@ impl Search<'_> {
             more.retain(|change| refused.iter().all(|(other, _)| other != change));
             self.impossible.extend(refused);
         }
-        // The evicted pods need room, too: if all are too many, a third may fit.
+        // The evicted pods need capacity too. If the whole batch does not fit, try a third of it.
         let harmless =
             |count: &usize| *count == 0 || !self.does_harm(&changes, &all(&more[..*count]));
         let count = [more.len(), more.len() / 3].into_iter().find(harmless);
@@ -64,8 +66,8 @@ impl Search<'_> {
         self.better(changes.clone(), all(&more))
     }
 
-    /// Whether further changes leave other pods Pending, or take a workload down for longer. That
-    /// seldom shows in a quick judgement.
+    /// Returns whether `further` leaves more pods stuck or Pending than `known`, or lengthens an
+    /// outage. Uses the full simulation, because the quick one rarely detects this.
     fn does_harm(&mut self, known: &[Change], further: &[Change]) -> bool {
         let Some(after) = self.judge(further) else { return true };
         if after.problems.none() && after.problems.pending == 0 {
@@ -79,13 +81,13 @@ impl Search<'_> {
             || after.problems.outages().any(longer)
     }
 
-    /// What goes down with these changes.
+    /// Returns the outages that remain with these changes.
     fn outages(&mut self, changes: &[Change]) -> BTreeSet<Outage> {
         let judged = self.judge_as_now(changes);
         judged.iter().flat_map(|judged| judged.problems.outages()).collect()
     }
 
-    /// The changes with less downtime.
+    /// Returns the set of changes with the better score, preferring `known` on a tie.
     fn better(&mut self, known: Vec<Change>, new: Vec<Change>) -> Vec<Change> {
         let mut scored = |changes| {
             Some(score(changes, &self.judge_as_now(changes)?.problems, Goal::NothingDown))
