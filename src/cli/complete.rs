@@ -1,9 +1,9 @@
-//! Answers to a shell that asks what could follow the words typed.
+//! Computes shell completions for a partial command line.
 //!
 //! kubectl runs this binary under a second name with the words after `gpustack-ha`, the last one
-//! unfinished, and wants lines `value<TAB>help` and at the end `:4`, or `:0` where file names may
-//! follow (`k8s.io/kubectl/pkg/cmd/plugin/plugin_completion.go`). The scripts of `completion` ask
-//! through a variable.
+//! incomplete. It expects `value<TAB>help` lines followed by `:4`, or by `:0` if file names may
+//! follow (`k8s.io/kubectl/pkg/cmd/plugin/plugin_completion.go`). The scripts that `completion`
+//! prints request completions through an environment variable instead.
 
 use std::collections::BTreeSet;
 use std::ffi::{OsStr, OsString};
@@ -27,20 +27,21 @@ use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::document::codes::Code;
 use crate::gpustack::install::{self, Found};
 
-/// The name under which kubectl looks for completion.
+/// Executable name that kubectl looks up to complete this plugin's arguments.
 pub const LINK: &str = "kubectl_complete-gpustack_ha";
 
-/// Names the shell that asks.
+/// Environment variable that names the shell requesting completions.
 pub const ASKED: &str = "KUBECTL_GPUSTACK_HA_COMPLETE";
 
-/// How long the answer may take; after that there is none. The two seconds that people wait have
-/// room for the rest.
+/// Timeout after which no completions are offered. Leaves a margin so that the user waits at most
+/// two seconds in total.
 const PATIENCE: Duration = Duration::from_millis(1800);
 
-/// Room for the parsers of files, as the first thread has.
+/// Stack size of the completion thread. Matches the main thread's, because the file parsers need
+/// it.
 const STACK: usize = 8 << 20;
 
-/// Who asks, and so how the answer looks.
+/// The program requesting completions, which determines the output format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Asker {
     Kubectl,
@@ -49,17 +50,18 @@ enum Asker {
     Other,
 }
 
-/// What is asked.
+/// A completion request.
 #[derive(Debug)]
 struct Question {
     asker: Asker,
     /// The words before the one under the cursor, without the program's name.
     before: Vec<OsString>,
-    /// The word under the cursor, as far as it is typed.
+    /// The partial word under the cursor.
     word: OsString,
 }
 
-/// Answers, if this process was started to complete. Nothing is ever written to standard error.
+/// Prints completions if the process was started for that purpose, and returns `None` otherwise.
+/// Never writes to stderr.
 pub fn answer() -> Option<ExitCode> {
     let question = Question::asked(std::env::args_os().collect(), |name| std::env::var(name).ok())?;
     let asker = question.asker;
@@ -76,8 +78,8 @@ pub fn answer() -> Option<ExitCode> {
 }
 
 impl Question {
-    /// What a process with these arguments and variables was asked; `None` if it was started for
-    /// something else.
+    /// Parses a completion request from the process arguments and environment. Returns `None` for a
+    /// normal invocation.
     fn asked(arguments: Vec<OsString>, variable: impl Fn(&str) -> Option<String>) -> Option<Self> {
         let mut words = arguments.into_iter();
         let program = words.next()?;
@@ -90,7 +92,7 @@ impl Question {
                     "zsh" => Asker::Zsh,
                     _ => Asker::Other,
                 };
-                // After `--` the command line as typed, with the program's name.
+                // The typed command line follows `--` and starts with the program name.
                 let words = words.skip_while(|word| word != "--").skip(2).collect();
                 let index =
                     variable("_CLAP_COMPLETE_INDEX").and_then(|index| index.parse::<usize>().ok());
@@ -126,7 +128,7 @@ impl Question {
             .iter()
             .map(|candidate| {
                 let value = candidate.get_value().to_string_lossy();
-                // kubectl's scripts put the flag before the value again.
+                // kubectl's completion scripts prepend the flag themselves.
                 let value = match &flag {
                     Some(flag) if asker == Asker::Kubectl => {
                         value.strip_prefix(flag.as_str()).unwrap_or(&value)
@@ -142,7 +144,7 @@ impl Question {
 }
 
 impl Asker {
-    /// Values and their help, as the shell's script reads them.
+    /// Formats values and their help text for the shell's completion script.
     fn text(self, lines: &[(String, String)], files: bool) -> String {
         let line = |(value, help): &(String, String)| match self {
             Self::Bash => value.clone(),
@@ -167,7 +169,7 @@ impl Asker {
     }
 }
 
-/// What the words before the cursor say about where names come from.
+/// Arguments before the cursor that affect which names are offered.
 #[derive(Debug, Default)]
 struct Typed {
     connection: ConnectionFlags,
@@ -178,7 +180,7 @@ struct Typed {
 impl Typed {
     fn of(words: &[OsString]) -> Self {
         let words = std::iter::once(OsString::from("kubectl")).chain(words.iter().cloned());
-        // The line is unfinished, so what is wrong with it does not matter.
+        // The command line is incomplete, so parse errors are expected.
         let Ok(matches) = help::command().ignore_errors(true).try_get_matches_from(words) else {
             return Self::default();
         };
@@ -194,8 +196,8 @@ impl Typed {
     }
 }
 
-/// Gives each argument that takes a name what it can be. `files` is set once a path may follow:
-/// kubectl's scripts complete paths themselves.
+/// Attaches a completer to each argument that takes a name. `files` is set when a path is expected,
+/// because kubectl's scripts complete paths themselves.
 fn attach(command: Command, typed: &Arc<Typed>, files: Option<&Arc<AtomicBool>>) -> Command {
     command
         .mut_args(|arg| argument(arg, typed, files))
@@ -204,7 +206,7 @@ fn attach(command: Command, typed: &Arc<Typed>, files: Option<&Arc<AtomicBool>>)
 
 fn argument(arg: Arg, typed: &Arc<Typed>, files: Option<&Arc<AtomicBool>>) -> Arg {
     if arg.is_require_equals_set() {
-        // The word after it is not its value.
+        // The flag requires `=`, so the next word is not its value.
         return arg.add(ArgValueCompleter::new(|_: &OsStr| Vec::new()));
     }
     if let Some(name) = Name::of(arg.get_id().as_str()) {
@@ -223,7 +225,7 @@ fn argument(arg: Arg, typed: &Arc<Typed>, files: Option<&Arc<AtomicBool>>) -> Ar
     }
 }
 
-/// What an argument names.
+/// The kind of name that an argument takes.
 #[derive(Clone, Copy, Debug)]
 enum Name {
     Node,
@@ -288,15 +290,15 @@ impl Name {
     }
 }
 
-/// Whether a name means itself to every shell. Other names, which files and kubeconfigs may hold,
-/// are not offered.
+/// Returns whether a name is safe to use unquoted in any shell. Files and kubeconfigs can contain
+/// other names, which are not offered.
 fn plain(name: &str) -> bool {
     let harmless =
         |character: char| character.is_ascii_alphanumeric() || "._-:/@+".contains(character);
     !name.is_empty() && !name.starts_with('-') && name.chars().all(harmless)
 }
 
-/// Nodes that are not on the line yet, in the form that the word has.
+/// Returns the nodes not yet on the command line, keeping any `node/` prefix that `word` has.
 fn nodes(word: &str, typed: &Typed) -> Vec<(String, String)> {
     let prefix = ["node/", "nodes/", "no/"]
         .into_iter()
@@ -314,7 +316,7 @@ fn nodes(word: &str, typed: &Typed) -> Vec<(String, String)> {
         .collect()
 }
 
-/// Releases of the installs, with their namespaces.
+/// Returns the Helm release of each installation, with its namespace as help text.
 fn releases(typed: &Typed) -> Vec<(String, String)> {
     let snapshot =
         read(typed, &[(Kind::Deployment, Scope::Cluster), (Kind::DaemonSet, Scope::Cluster)]);
@@ -329,10 +331,10 @@ fn releases(typed: &Typed) -> Vec<(String, String)> {
         .collect()
 }
 
-/// What was read of the files typed, or else of the cluster; empty where that fails.
+/// Reads objects from the `-f` files, or from the cluster if there are none. Errors are ignored.
 fn read(typed: &Typed, wanted: &[(Kind, Scope)]) -> Snapshot {
     if !typed.files.is_empty() {
-        // A pipe can be read once, and that is for the command.
+        // A pipe can be read only once, so leave it for the command itself.
         let at_rest = typed.files.iter().all(|path| path.is_file() || path.is_dir());
         let read = at_rest.then(|| files::read(&typed.files, true).ok());
         return read.flatten().unwrap_or_default();
@@ -479,7 +481,7 @@ mod tests {
             (question.asker, question.before.len(), question.word),
             (Asker::Bash, 1, "c".into())
         );
-        // zsh leaves an empty last word out.
+        // zsh omits an empty last word.
         let question = asked(
             &["x", "--", "kubectl-gpustack_ha", "version"],
             &[(ASKED, "zsh"), ("_CLAP_COMPLETE_INDEX", "2")],

@@ -1,4 +1,4 @@
-//! `completion`: the script for a shell, or the link that kubectl looks for.
+//! `completion`: prints a shell's completion script, or installs the link that kubectl looks for.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -36,13 +36,12 @@ pub enum Completion {
     Powershell,
 }
 
-/// Name of the binary.
 const NAME: &str = "kubectl-gpustack_ha";
 
-/// Runs the command; the result is the exit code.
+/// Runs the command and returns the exit code.
 ///
 /// # Errors
-/// The link cannot be made.
+/// Fails if the link cannot be created or stdout cannot be written.
 pub fn run(what: Completion) -> Result<u8, Failure> {
     let shell: &dyn EnvCompleter = match what {
         Completion::Install => return install().map(|()| 0),
@@ -55,8 +54,8 @@ pub fn run(what: Completion) -> Result<u8, Failure> {
     Ok(0)
 }
 
-/// Makes the binary's second name beside its first: krew links one name only, and kubectl looks for
-/// this one on PATH.
+/// Creates the completion link next to the binary. kubectl looks for it on `PATH`, and krew links
+/// only one name per plugin.
 fn install() -> Result<(), Failure> {
     let called = called_as()
         .ok_or_else(|| Failure::unreadable("cannot find the path of this program", None))?;
@@ -92,8 +91,8 @@ fn install() -> Result<(), Failure> {
     Ok(())
 }
 
-/// The path under which this program was called, with links in it: krew's link stays when it
-/// upgrades, its target does not.
+/// Returns the path this program was invoked by, without resolving symlinks: krew's link survives
+/// an upgrade, but its target does not.
 fn called_as() -> Option<PathBuf> {
     let called = PathBuf::from(std::env::args_os().next()?);
     if called.components().count() > 1 {
@@ -105,7 +104,8 @@ fn called_as() -> Option<PathBuf> {
     found.or_else(|| std::env::current_exe().ok())
 }
 
-/// Whether the link had to be made. What stands there and is no link is left alone.
+/// Creates the symlink, and returns `false` if it was already correct. Never replaces a file that
+/// is not a symlink.
 #[cfg(unix)]
 fn make(called: &Path, link: &Path) -> io::Result<bool> {
     let target = Path::new(called.file_name().unwrap_or(called.as_os_str()));
@@ -117,7 +117,7 @@ fn make(called: &Path, link: &Path) -> io::Result<bool> {
     std::os::unix::fs::symlink(target, link).map(|()| true)
 }
 
-/// Whether the copy had to be made: a link needs a right that few people have.
+/// Copies the binary, because creating a symlink needs a privilege that few users have.
 #[cfg(not(unix))]
 fn make(called: &Path, link: &Path) -> io::Result<bool> {
     std::fs::copy(called, link).map(|_| true)

@@ -1,4 +1,4 @@
-//! The help of `kubectl gpustack-ha` itself: what people need first comes first.
+//! Help layout: examples and the most commonly used commands and flags come first.
 
 use clap::{Arg, ArgAction, Command, CommandFactory};
 
@@ -6,10 +6,10 @@ use crate::text::wrap;
 
 use super::Cli;
 
-/// How wide the help may be.
+/// Maximum width of the top-level help.
 const COLUMNS: usize = 80;
 
-/// Headings, and the commands under each; the others follow under "More".
+/// Command groups in the top-level help. Commands not listed here appear under "More".
 const GROUPS: [(&str, &[&str]); 2] = [
     (
         "Before a drain",
@@ -29,7 +29,7 @@ kubectl's own flags, such as --context, --kubeconfig, -n and --as, go after the
 command. All flags of one: kubectl gpustack-ha help COMMAND
 ";
 
-/// Two examples of each command.
+/// Two example argument lists per command.
 const OF_COMMANDS: [(&str, [&str; 2]); 19] = [
     ("drain-preflight", ["cp-1", "--each"]),
     ("drain-plan", ["-l pool=gpu", "-l pool=gpu -o sh > drain.sh"]),
@@ -52,13 +52,14 @@ const OF_COMMANDS: [(&str, [&str; 2]); 19] = [
     ("version", ["", "--client"]),
 ];
 
-/// Flags that belong to a command, wherever they are declared. All others are for `help COMMAND`.
+/// Shared flags that still appear in a command's short help. The other shared flags appear only in
+/// `help COMMAND`.
 const OWN: [&str; 6] = ["filename", "complete", "with", "output", "fail_on", "accept"];
 
 const TEMPLATE: &str =
     "{about-with-newline}\n{before-help}{usage-heading} {usage}\n\n{all-args}{after-help}";
 
-/// The help of a command on one screen: examples, and the flags that are its own.
+/// Makes a command's short help fit on one screen: examples, then the command's own flags.
 fn on_one_screen(command: Command, parent: &str) -> Command {
     let name = format!("{parent}{}", command.get_name());
     let Some((_, examples)) = OF_COMMANDS.iter().find(|(known, _)| *known == name) else {
@@ -82,7 +83,7 @@ fn on_one_screen(command: Command, parent: &str) -> Command {
         .arg(help.help("Print this help"))
 }
 
-/// Lists the values of a flag in its long help alone, so that its short help takes one line.
+/// Moves a flag's possible values to its long help, so that its short help fits on one line.
 fn one_line(arg: Arg) -> Arg {
     let values = arg.get_possible_values().into_iter().filter_map(|value| {
         Some(format!(
@@ -100,7 +101,7 @@ fn one_line(arg: Arg) -> Arg {
     }
 }
 
-/// The command line, with the help of its first level.
+/// Builds the clap command with the custom help layout.
 pub fn command() -> Command {
     let mut command = Cli::command();
     command.build();

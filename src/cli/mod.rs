@@ -1,4 +1,8 @@
-//! The command line: every command, its help, and completion.
+//! The command-line entry point.
+//!
+//! `main` first lets `complete` handle shell completion requests. Otherwise `preferences` parses
+//! the arguments, using the clap command that `help` lays out, and `Cli::run` dispatches to the
+//! subcommand in `crate::commands`. `completion` is the subcommand that sets up shell completion.
 
 pub mod complete;
 pub mod completion;
@@ -58,10 +62,10 @@ pub enum Command {
 }
 
 impl Cli {
-    /// Runs the command; the result is the exit code.
+    /// Runs the command and returns the exit code.
     ///
     /// # Errors
-    /// The command cannot answer, and has printed nothing on standard output.
+    /// Returns the command's failure. Nothing has been printed to stdout in that case.
     pub async fn run(&self) -> Result<u8, Failure> {
         Progress::allow();
         let connection = &self.connection;
@@ -80,7 +84,7 @@ impl Cli {
     }
 }
 
-/// The whole program. It is in the library, or each command's future would be compiled twice.
+/// Runs the program. This lives in the library so that each command's future is compiled only once.
 pub fn main() -> ExitCode {
     if let Some(code) = complete::answer() {
         return code;

@@ -1,6 +1,5 @@
-//! The command line, with the defaults for `kubectl drain` that the user keeps in kubectl's
-//! preferences: the drain that really runs has them (`k8s.io/kubectl/pkg/kuberc/kuberc.go`,
-//! applyOverrides).
+//! Parses the command line, adding the user's `kubectl drain` defaults from kuberc, because a real
+//! drain would use them too (`k8s.io/kubectl/pkg/kuberc/kuberc.go`, applyOverrides).
 
 use std::ffi::OsString;
 
@@ -10,8 +9,7 @@ use clap::{ArgMatches, Command, FromArgMatches};
 use crate::cli::{Cli, help};
 use crate::cluster::connect::{ConnectError, Environment, Preferences};
 
-/// What this process was asked. Ends it where there is nothing to do but to print help or what is
-/// wrong.
+/// Parses the process arguments. Exits after printing help or a usage error.
 pub fn command_line() -> Cli {
     let mut command = help::command();
     let mut words: Vec<OsString> = std::env::args_os().collect();
@@ -34,8 +32,8 @@ pub fn command_line() -> Cli {
         })
         .and_then(|matches| Cli::from_arg_matches(&matches))
         .unwrap_or_else(|mut error| {
-            // It takes the words that were given for the usage, and those of a mistyped flag do not
-            // go together.
+            // clap builds the usage line from the given arguments, which yields an invalid
+            // combination when a flag is mistyped.
             if error.kind() == clap::error::ErrorKind::UnknownArgument {
                 error.remove(clap::error::ContextKind::Usage);
             }
@@ -43,7 +41,7 @@ pub fn command_line() -> Cli {
         })
 }
 
-/// The defaults as words, without those of flags that were given.
+/// Returns the kuberc defaults as arguments, except for flags set on the command line.
 fn preferred(command: &Command, matches: &ArgMatches) -> Result<Vec<String>, ConnectError> {
     let asked = matches.subcommand();
     let Some((name, given)) =

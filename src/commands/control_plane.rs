@@ -1,4 +1,4 @@
-//! `control-plane`: etcd, API servers, and what a reboot takes of them.
+//! `control-plane`: shows whether etcd and the API servers survive a node reboot.
 
 use clap::Args;
 

@@ -1,5 +1,5 @@
-//! `drain`: the preflight, a question, and the real `kubectl drain`, which is stopped when
-//! something happens that was not predicted.
+//! `drain`: runs the preflight, asks for confirmation, then runs the real `kubectl drain` and stops
+//! it if something unpredicted happens.
 
 use std::time::{Duration, Instant};
 
@@ -81,20 +81,20 @@ pub struct DrainArgs {
     pub output: OutputFlags,
 }
 
-/// How often it looks.
+/// Polling interval during the drain.
 const TICK: Duration = Duration::from_secs(1);
 
-/// Looks in a row in which a Service is unanswered before that counts: endpoints are written a
-/// moment after pods.
+/// Number of consecutive polls without a ready endpoint before a Service counts as down. Endpoints
+/// are updated slightly later than pods.
 const PATIENCE: u32 = 3;
 
-/// Failed looks in a row after which the cluster counts as lost.
+/// Number of consecutive failed polls after which the cluster counts as unreachable.
 const LOST: u32 = 10;
 
-/// Runs the command; the result is the exit code.
+/// Runs the command and returns the exit code.
 ///
 /// # Errors
-/// A wrong question, a cluster that cannot be read, or no kubectl.
+/// Fails on invalid arguments, an unreadable cluster, or a missing kubectl.
 pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     let flags = args.drain.flags()?;
     if args.drain.dry_run.is_none() {
@@ -113,7 +113,7 @@ pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, F
         true => WayOut::find(&now.snapshot, &now.request, &now.document),
         false => None,
     };
-    // Nobody was asked about what goes down all the same.
+    // With `--yes`, the user never gets to confirm the downtime that the remediation leaves.
     let way = way.filter(|way| !args.yes || way.verdict != Verdict::Unsafe);
     if report.because.is_some() && way.is_none() {
         print(&report, &args.output)?;
@@ -137,12 +137,13 @@ pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, F
         };
         report.because = match prepared {
             Ok(()) => {
-                // The drain is judged once more: others change the cluster, too.
+                // Repeat the preflight, because others may have changed the cluster too.
                 let (flags, words) = (&way.drain.flags, way.drain.flag_words.clone());
                 now = Now::read(args, connection, flags, words).await?;
                 report.preflight = now.document.verdict;
                 let why = show(&now.document);
-                // What goes down all the same was agreed to.
+                // The user already accepted the remaining downtime, so only require that it
+                // finishes.
                 why.filter(|_| now.document.drain.outcome != DrainOutcome::Finishes)
                     .map(|why| (why, 1))
             }
@@ -175,7 +176,7 @@ pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, F
     }
     // The node stays cordoned, but no further eviction is sent.
     changes.put_back()?;
-    // Whatever happened, what is left is told.
+    // Report the remaining pods regardless of the outcome.
     let now = watch.look().await.ok();
     let answers = now.is_some();
     if let Some(look) = now.or(watch.last.take()) {
@@ -209,7 +210,7 @@ pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, F
     reported(&report, &args.output, exit)
 }
 
-/// What the drain would do, as `drain-preflight` says.
+/// Runs the same assessment as `drain-preflight`.
 pub fn judged(snapshot: &Snapshot, request: &Request) -> DrainPreflight {
     let mut assumed = snapshot.clone();
     inference::assume(&mut assumed);
@@ -217,7 +218,7 @@ pub fn judged(snapshot: &Snapshot, request: &Request) -> DrainPreflight {
     preflight::assess(&assumed, &found, request)
 }
 
-/// The cluster as it is now, and what the drain would do.
+/// A fresh snapshot and its preflight result.
 struct Now {
     reader: Reader,
     snapshot: Snapshot,
@@ -238,7 +239,7 @@ impl Now {
             |snapshot: &Snapshot| nodes::named(&args.nodes, args.selector.as_ref(), snapshot);
         let (reader, mut snapshot, nodes) =
             reading::drain::with_reader(connection, &question, choose).await?;
-        // It is about to write anyway.
+        // Dry-run requests are acceptable here, because the command is about to write anyway.
         if args.drain.dry_run.is_none() || args.drain.asks_server() {
             reading::admission::ask(&reader, &mut snapshot, &nodes, flags).await;
         }
@@ -259,7 +260,7 @@ impl Now {
     }
 }
 
-/// Asks before anything is changed.
+/// Shows the remediation, if any, and asks the user to confirm the drain.
 fn agreed(now: &Now, way: Option<&WayOut>, yes: bool) -> Result<bool, Failure> {
     let snapshot = &now.snapshot;
     let cluster =
@@ -310,7 +311,7 @@ fn report(now: &Now) -> DrainReport {
 }
 
 fn note(report: &mut DrainReport, document: &DrainPreflight, look: &Look) {
-    // Pods that came since are not kubectl's to remove.
+    // Count only the pods from the preflight: kubectl does not remove pods that arrived later.
     let names = document.gone().map(|row| format!("{}/{}", row.namespace, row.pod));
     (report.left, report.evicted) = names.partition(|name| look.left.contains(name));
     for cordon in &mut report.cordoned {
@@ -318,8 +319,8 @@ fn note(report: &mut DrainReport, document: &DrainPreflight, look: &Look) {
     }
 }
 
-/// Cordons, and drains one node after the other: kubectl itself would go on to the next one after
-/// an error.
+/// Cordons all nodes, then drains them one at a time. A single `kubectl drain` would continue with
+/// the next node after an error.
 async fn drained(
     changes: &Changes,
     request: &Request,
@@ -339,7 +340,7 @@ async fn drained(
         request.nodes.join(", "),
         report.undo_command
     ));
-    // What is there now is told if the cluster does not answer any more.
+    // Record the current state, so that there is something to report if the cluster goes away.
     watch.look().await?;
     for node in &request.nodes {
         let drain: Vec<String> = ["drain".to_owned(), node.clone()]
@@ -360,7 +361,8 @@ async fn drained(
     Ok(())
 }
 
-/// Watches a drain until it ends, or stops it.
+/// Monitors `kubectl drain` until it exits. Stops it if it stalls, a node is uncordoned, a Service
+/// goes down unexpectedly, or the cluster becomes unreachable.
 async fn watched(
     child: &mut Child,
     watch: &mut Watch<'_>,
@@ -413,7 +415,7 @@ async fn watched(
             last = look.progress;
             moved = Instant::now();
         }
-        // A pod may take all of its grace period, in which nothing moves.
+        // A pod may use its whole grace period without visible progress.
         let patience =
             stuck_after.max(Duration::from_secs(u64::try_from(flags.grace_period).unwrap_or(0)));
         let stuck = (moved.elapsed() > patience).then(|| {
@@ -434,7 +436,7 @@ async fn watched(
     }
 }
 
-/// Ends kubectl: no further eviction is sent.
+/// Kills kubectl so that it sends no more evictions.
 async fn stop(child: &mut Child) {
     let _ = child.kill().await;
 }

@@ -1,4 +1,4 @@
-//! `drain-plan`: in which order to drain nodes, and which together.
+//! `drain-plan`: plans the order in which to drain nodes, and which can be drained together.
 
 use std::time::Instant;
 
@@ -129,7 +129,7 @@ impl Report for Planned {
 }
 
 impl DrainPlanArgs {
-    /// The same question once more, but for where the answer comes from.
+    /// Returns the arguments that repeat this invocation, without the source flags.
     fn question(&self, nodes: &[String]) -> Vec<String> {
         let mut words = vec![Self::NAME.to_owned()];
         if !self.nodes.is_empty() || self.selector.is_some() {

@@ -1,4 +1,4 @@
-//! `drain-preflight`: what `kubectl drain` of these nodes would do.
+//! `drain-preflight`: predicts what `kubectl drain` would do to the given nodes.
 
 use std::time::{Duration, Instant};
 
@@ -38,7 +38,7 @@ use crate::commands::common::rights::Rights;
 use crate::commands::common::{by, nodes, older_kubectl};
 use crate::commands::reading;
 
-/// How long a wrong question waits for a better answer.
+/// Timeout for listing node names for the "no node given" hint.
 const SOON: Duration = Duration::from_secs(5);
 
 /// Arguments of `drain-preflight`.
@@ -172,7 +172,7 @@ impl DrainPreflightArgs {
         nodes::named(&self.nodes, self.selector.as_ref(), snapshot)
     }
 
-    /// The same question once more, but for where the answer comes from.
+    /// Returns the arguments that repeat this invocation, without the source flags.
     fn question(&self, nodes: &[String]) -> Vec<String> {
         let mut words = vec![Self::NAME.to_owned()];
         if !self.nodes.is_empty() || self.selector.is_some() {
@@ -186,7 +186,7 @@ impl DrainPreflightArgs {
         words
     }
 
-    /// That no node is given, and which there are, where that can be told soon.
+    /// Builds the "no node given" error, listing the available nodes if they can be read quickly.
     async fn no_node(&self, connection: &ConnectionFlags) -> Failure {
         let snapshot = if self.source.filename.is_empty() {
             let nodes = [(Kind::Node, Scope::Cluster)];

@@ -1,4 +1,4 @@
-//! `explain`: what a finding means, and how to fix it. It reads no cluster.
+//! `explain`: describes a finding code and how to fix it, without reading a cluster.
 
 use clap::Args;
 
@@ -21,10 +21,10 @@ pub struct ExplainArgs {
     pub output: OutputFlags,
 }
 
-/// Runs the command; the result is the exit code.
+/// Runs the command and returns the exit code.
 ///
 /// # Errors
-/// The answer cannot be written.
+/// Fails if the output cannot be written.
 pub fn run(args: &ExplainArgs) -> Result<u8, Failure> {
     let codes = args.code.as_ref().map_or(Code::ALL, std::slice::from_ref);
     output::print(&Explanation::of(codes), &args.output)?;

@@ -1,4 +1,4 @@
-//! `gpu`: who uses accelerators, and what one node's loss does to that.
+//! `gpu`: shows which pods use accelerators, and how losing a node affects them.
 
 use clap::Args;
 
@@ -49,7 +49,7 @@ impl Question for GpuArgs {
     }
 
     async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-        // Where its pods find room hangs on all that a drain hangs on.
+        // Predicting where the pods fit needs the same objects as predicting a drain.
         whole::read(connection).await
     }
 

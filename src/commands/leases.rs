@@ -1,4 +1,4 @@
-//! `leases`: who leads.
+//! `leases`: shows the holder of each leader election lease.
 
 use clap::Args;
 

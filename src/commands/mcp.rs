@@ -1,7 +1,8 @@
-//! `mcp`: the questions as tools of an assistant, by the Model Context Protocol on standard input
-//! and output (`modelcontextprotocol/modelcontextprotocol`, `docs/specification/2025-11-25`).
+//! `mcp`: serves the read-only commands as Model Context Protocol tools over stdio
+//! (`modelcontextprotocol/modelcontextprotocol`, `docs/specification/2025-11-25`).
 //!
-//! A call is a command line: it is parsed, read and answered as one, and only questions are.
+//! A tool call is converted to a command line and run like one. The parser accepts only read-only
+//! commands.
 
 use std::ffi::OsString;
 use std::io::{self, BufRead, IsTerminal, Write};
@@ -21,15 +22,15 @@ use crate::commands::common::flags::{SourceFlags, code};
 use crate::commands::common::{output, rights};
 use crate::commands::{Asked, reading};
 
-/// Versions of the protocol that begin with `initialize`, the newest last.
+/// Supported protocol versions, oldest first. All of them start with an `initialize` request.
 const VERSIONS: [&str; 4] = ["2024-11-05", "2025-03-26", "2025-06-18", "2025-11-25"];
 
-/// What the model is told of all tools.
+/// Server instructions sent to the model on initialization.
 const INSTRUCTIONS: &str = "Predicts what kubectl drain does to this cluster. Changes nothing. \
     Ask drain_preflight before any drain, cordon, reboot or upgrade of a node, and tell the user \
     the way out that it names.";
 
-/// An answer has fewer words.
+/// Word limit of a tool response.
 const WORDS: usize = 280;
 
 /// Arguments of `mcp`.
@@ -44,14 +45,14 @@ pub struct McpArgs {
     pub source: SourceFlags,
 }
 
-/// A question as a tool.
+/// An MCP tool backed by a read-only command.
 struct Tool {
     name: &'static str,
     about: &'static str,
     takes: Takes,
-    /// The command, where nothing is named.
+    /// Command line for a call without nodes.
     all: &'static [&'static str],
-    /// The command, where something is.
+    /// Command line for a call with nodes.
     some: &'static [&'static str],
 }
 
@@ -117,7 +118,7 @@ const TOOLS: [Tool; 7] = [
 ];
 
 impl Tool {
-    /// How a client sees it.
+    /// Returns the tool's entry in the `tools/list` response.
     fn described(&self) -> Value {
         let (properties, required) = match self.takes {
             Takes::Nothing => (json!({}), json!([])),
@@ -146,10 +147,10 @@ struct Line {
     question: Asked,
 }
 
-/// Answers until standard input ends; the result is the exit code.
+/// Serves requests until stdin closes, and returns the exit code.
 ///
 /// # Errors
-/// Standard input cannot be read, or standard output not written.
+/// Fails if stdin cannot be read or stdout cannot be written.
 pub async fn run(args: &McpArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     if args.source.explain_rbac {
         let kubectl = Kubectl::new(connection.repeat());
@@ -180,7 +181,7 @@ pub async fn run(args: &McpArgs, connection: &ConnectionFlags) -> Result<u8, Fai
     Ok(0)
 }
 
-/// What a finding means, when it is raised, and how to fix it.
+/// Extracts the summary, "When it is raised" and "How to fix it" from a finding's documentation.
 fn explained(code: Code) -> String {
     let mut parts = code.page().split("\n## ");
     let means = parts.next().unwrap_or_default();
@@ -194,13 +195,13 @@ struct Server<'a> {
     connection: &'a ConnectionFlags,
 }
 
-/// An error of the protocol, by JSON-RPC's codes.
+/// Builds a JSON-RPC error response.
 fn refusal(id: &Value, code: i32, message: &str) -> Value {
     json!({"jsonrpc": "2.0", "id": id, "error": {"code": code, "message": message}})
 }
 
 impl Server<'_> {
-    /// The answer to a message; none to a notification.
+    /// Handles one message. Returns `None` for a notification.
     async fn answer(&self, request: &Value) -> Option<Value> {
         let id = request.get("id")?;
         let params = &request["params"];
@@ -222,7 +223,7 @@ impl Server<'_> {
                 let Some(tool) = TOOLS.iter().find(|tool| params["name"] == tool.name) else {
                     return Some(refusal(id, -32602, "there is no such tool"));
                 };
-                // The model reads what went wrong, and may ask better.
+                // Return failures as tool results, so that the model can correct its call.
                 let (text, failed) = match self.call(tool, &params["arguments"]).await {
                     Ok(text) => (text, false),
                     Err(failure) => (failure.text(), true),
@@ -257,7 +258,7 @@ impl Server<'_> {
         let words = std::iter::once("gpustack-ha".into())
             .chain(command.iter().map(OsString::from))
             .chain(source.iter().cloned())
-            // What follows is no flag, whatever the model makes up.
+            // `--` keeps node names supplied by the model from being parsed as flags.
             .chain(["--".into()])
             .chain(nodes.iter().map(OsString::from));
         let line =

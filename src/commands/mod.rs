@@ -1,4 +1,8 @@
-//! What can be asked: a file for each question, with its arguments, what it reads, and who answers.
+//! The subcommands. Each has a module with its arguments, the objects it reads and the check it
+//! runs.
+//!
+//! `common` holds shared flags and the pipeline below, which read-only commands follow. `reading`
+//! loads snapshots. `execution` supports the commands that modify the cluster.
 //!
 //! ```text
 //! arguments ──► answer ──► reading ──► snapshot ──► install ──► checks ──► document ──► output ──► exit code
@@ -40,18 +44,18 @@ macro_rules! questions {
         pub enum Asked { $($(#[$about])* $name($arguments),)* }
 
         impl Asked {
-            /// Answers; the result is the exit code.
+            /// Runs the command and returns the exit code.
             ///
             /// # Errors
-            /// A wrong question; a cluster or a file that cannot be read.
+            /// Fails on invalid arguments, or an unreadable cluster or file.
             pub async fn answer(&self, connection: &ConnectionFlags) -> Result<u8, Failure> {
                 match self { $(Self::$name(question) => answer::run(question, connection).await,)* }
             }
 
-            /// What a person would read.
+            /// Runs the command and returns its human-readable page.
             ///
             /// # Errors
-            /// As [`Self::answer`].
+            /// Same as [`Self::answer`].
             pub async fn page(&self, connection: &ConnectionFlags) -> Result<Page, Failure> {
                 match self { $(Self::$name(question) => answer::page(question, connection).await,)* }
             }

@@ -1,4 +1,4 @@
-//! `pdb`: which budgets hold.
+//! `pdb`: shows what each PodDisruptionBudget protects and allows.
 
 use clap::Args;
 
@@ -33,7 +33,7 @@ pub struct PdbArgs {
 impl PdbArgs {
     fn wanted(&self) -> Wanted {
         Wanted {
-            // How many replicas there is room for, the nodes tell.
+            // Nodes determine how many replicas fit.
             cluster: &[Kind::CustomResourceDefinition, Kind::Node],
             namespaced: &[
                 Kind::Pod,

@@ -1,4 +1,4 @@
-//! `placement`: where the replicas are.
+//! `placement`: shows which nodes each workload's replicas run on.
 
 use clap::Args;
 
@@ -57,7 +57,7 @@ impl PlacementArgs {
                 &[
                     Kind::Pod,
                     Kind::ReplicaSet,
-                    // GPUStack's server is one.
+                    // The GPUStack server is a StatefulSet.
                     Kind::StatefulSet,
                     Kind::DaemonSet,
                     Kind::PodDisruptionBudget,

@@ -1,4 +1,5 @@
-//! The way of every question to its answer.
+//! The pipeline shared by read-only commands: validate the arguments, read a snapshot, apply
+//! `--with`, find the GPUStack installation, assess, and print.
 
 use std::path::Path;
 
@@ -23,79 +24,80 @@ use crate::commands::common::rights::{self, Rights};
 use crate::commands::common::{installs, metrics, output, since, watch, with};
 use crate::commands::reading;
 
-/// What the way to an answer needs to know of the flags.
+/// Flags shared by all read-only commands.
 #[derive(Clone, Copy, Debug)]
 pub struct Given<'a> {
-    /// Where the objects come from.
+    /// Flags that select the input.
     pub source: &'a SourceFlags,
-    /// Changes of the cluster for which it answers.
+    /// Changes to assume before assessing (`--with`).
     pub with: &'a [String],
-    /// Helm release of the install that is meant.
+    /// Helm release that selects the installation.
     pub release: Option<&'a str>,
-    /// How the answer is printed.
+    /// Flags that control the output format.
     pub output: &'a OutputFlags,
     /// Findings that are shown, but ignored in the verdict.
     pub accept: &'a [Accepted],
-    /// From which verdict on the exit code is 1; `None`: from none.
+    /// Threshold for exit code 1. With `None`, no verdict exits 1.
     pub fail_on: Option<FailOn>,
-    /// Whether it is answered again whenever the answer changes.
+    /// Whether to print the result again whenever it changes.
     pub watch: bool,
-    /// An earlier answer, or the cluster as it was: only what differs is told.
+    /// An earlier result or snapshot to report differences from.
     pub since: Option<&'a Path>,
-    /// Where its metrics are written to, too.
+    /// File or Pushgateway URL that also receives the metrics.
     pub metrics_to: Option<&'a str>,
 }
 
-/// A question about a cluster.
+/// A read-only command that assesses a cluster.
 pub trait Question {
-    /// The answer.
+    /// The command's result type.
     type Document: Report;
 
-    /// What the command is called.
+    /// The subcommand name.
     const NAME: &'static str;
 
-    /// Whether it foretells a drain. Then files that are not the whole cluster, as they claim, may
-    /// still prove something, and what a server refuses is supposed to be as running pods tell;
-    /// elsewhere both are said.
+    /// Whether the command predicts a drain. If so, files wrongly declared complete can still prove
+    /// an `unsafe` verdict, and objects that the server refuses to list are inferred from running
+    /// pods. Other commands report both conditions instead.
     const FORETELLS: bool = false;
 
-    /// Whether it is about an install, so that it must know which where there are several.
+    /// Whether the command uses the GPUStack installation, and so must pick one if there are
+    /// several.
     const ABOUT_INSTALL: bool = true;
 
-    /// Its flags.
+    /// Returns the shared flags.
     fn given(&self) -> Given<'_>;
 
-    /// What it may list.
+    /// Returns the RBAC permissions that the command needs.
     fn rights(&self) -> Rights;
 
-    /// The words behind the command that ask the same again.
+    /// Returns the arguments after the subcommand name that repeat this invocation.
     fn words(&self) -> Vec<String> {
         Vec::new()
     }
 
-    /// Whether there is no answer without an install.
+    /// Returns whether the command fails without a GPUStack installation.
     fn needs_install(&self) -> bool {
         false
     }
 
-    /// Refuses what nobody can answer, before anything is read.
+    /// Validates the arguments before the snapshot is read.
     fn refuse(&self, _connection: &ConnectionFlags) -> impl Future<Output = Result<(), Failure>> {
         async { Ok(()) }
     }
 
-    /// Reads what it needs of the cluster.
+    /// Reads the objects that the command needs from the live cluster.
     fn read(&self, connection: &ConnectionFlags)
     -> impl Future<Output = Result<Snapshot, Failure>>;
 
-    /// Where the install is looked for; `None`: everywhere.
+    /// Returns the namespace to search for the installation, or `None` for all namespaces.
     fn namespace(&self, snapshot: &Snapshot, connection: &ConnectionFlags) -> Option<String> {
         reading::views::namespace_of(snapshot, connection)
     }
 
-    /// The document, and its verdict.
+    /// Computes the result and its verdict.
     ///
     /// # Errors
-    /// What it names is not there.
+    /// Fails if an object named in the arguments does not exist.
     fn assess(
         &self,
         snapshot: &Snapshot,
@@ -104,10 +106,10 @@ pub trait Question {
     ) -> Result<(Self::Document, Verdict), Failure>;
 }
 
-/// Answers a question; the result is the exit code.
+/// Runs a read-only command and returns the exit code.
 ///
 /// # Errors
-/// A wrong question; no install where one is needed; a cluster or file that cannot be read.
+/// Fails on invalid arguments, a missing required installation, or an unreadable cluster or file.
 pub async fn run<Q: Question>(question: &Q, connection: &ConnectionFlags) -> Result<u8, Failure> {
     let given = question.given();
     if given.source.explain_rbac {
@@ -150,7 +152,7 @@ pub async fn run<Q: Question>(question: &Q, connection: &ConnectionFlags) -> Res
     Ok(exit)
 }
 
-/// What is asked, with how the user reaches the cluster.
+/// Builds the request for the checks, including the connection flags for suggested commands.
 pub fn request<Q: Question>(question: &Q, connection: &ConnectionFlags) -> Request {
     let kubectl = Kubectl::new(connection.repeat());
     Request {
@@ -161,10 +163,10 @@ pub fn request<Q: Question>(question: &Q, connection: &ConnectionFlags) -> Reque
     }
 }
 
-/// The answer as a person would read it.
+/// Runs the command and returns its human-readable page without printing it.
 ///
 /// # Errors
-/// As [`run`].
+/// Same as [`run`].
 pub async fn page<Q: Question>(
     question: &Q,
     connection: &ConnectionFlags,
@@ -175,7 +177,7 @@ pub async fn page<Q: Question>(
     Ok(document.page(false))
 }
 
-/// 0 where it could answer, unless that is asked to fail.
+/// Maps a verdict to an exit code: 3 if unknown, 1 if it meets `--fail-on`, and 0 otherwise.
 pub fn exit(verdict: Verdict, fail_on: Option<FailOn>) -> u8 {
     match (verdict, fail_on) {
         (Verdict::Unknown, _) => 3,
@@ -185,13 +187,13 @@ pub fn exit(verdict: Verdict, fail_on: Option<FailOn>) -> u8 {
     }
 }
 
-/// Release and namespace of the install that was chosen, where there are several.
+/// Release and namespace of the installation that the user picked from several.
 pub type Chosen = Option<(String, String)>;
 
-/// Reads once, and answers.
+/// Reads one snapshot and assesses it.
 ///
 /// # Errors
-/// As [`run`].
+/// Same as [`run`].
 pub async fn once<Q: Question>(
     question: &Q,
     connection: &ConnectionFlags,
@@ -202,17 +204,17 @@ pub async fn once<Q: Question>(
     with::check_stdin(source, with)?;
     let snapshot = match (source.filename.is_empty(), with.is_empty()) {
         (true, true) => question.read(connection).await?,
-        // On what a changed cluster hangs is not known before.
+        // Which objects matter after the changes is not known in advance, so read everything.
         (true, false) => reading::whole::read(connection).await?,
         (false, _) => reading::from_files_in_part(source)?,
     };
     assess(question, snapshot, with, connection, request, chosen)
 }
 
-/// Answers from what was read, with these changes.
+/// Assesses a snapshot after applying the changes in `with`.
 ///
 /// # Errors
-/// As [`run`].
+/// Same as [`run`].
 pub fn assess<Q: Question>(
     question: &Q,
     mut snapshot: Snapshot,
@@ -237,7 +239,7 @@ pub fn assess<Q: Question>(
     Ok((document, verdict))
 }
 
-/// Finds the install that is meant, and answers.
+/// Selects the GPUStack installation and runs the command's assessment.
 fn judge<Q: Question>(
     question: &Q,
     snapshot: &Snapshot,
@@ -272,8 +274,8 @@ fn judge<Q: Question>(
     question.assess(snapshot, &found, request)
 }
 
-/// Files that are not the whole cluster, as they claim, answer only what more of them cannot
-/// change.
+/// Fails if files declared complete are not, unless the verdict is `unsafe`. The missing objects
+/// cannot change that verdict, so it only gets a warning.
 fn proven(contradiction: Option<InputError>, verdict: Verdict) -> Result<(), Failure> {
     match contradiction {
         Some(error) if verdict != Verdict::Unsafe => Err(error.into()),
@@ -285,7 +287,7 @@ fn proven(contradiction: Option<InputError>, verdict: Verdict) -> Result<(), Fai
     }
 }
 
-/// There is no install where one was looked for.
+/// Builds the error for a missing GPUStack installation.
 pub fn no_install(release: Option<&str>, namespace: Option<&str>) -> Failure {
     let release = release.map(|release| format!(" of release {release}")).unwrap_or_default();
     let place = namespace.map_or_else(
@@ -302,7 +304,8 @@ pub fn no_install(release: Option<&str>, namespace: Option<&str>) -> Failure {
     )
 }
 
-/// GPUStack's server is elsewhere, and its operator is not installed.
+/// Builds the error for a cluster that runs GPUStack workers but neither the server nor the
+/// operator.
 fn workers_alone() -> Failure {
     Failure::unreadable(
         "only GPUStack's workers run in this cluster, and they have no replicas to place"

@@ -1,4 +1,4 @@
-//! `--by`: the answer for another drainer than kubectl.
+//! `--by`: predictions for drainers other than kubectl.
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 
@@ -9,13 +9,13 @@ use crate::document::run::OtherDrainer;
 use crate::gpustack::install::Found;
 use crate::maintenance::drainer_run::{self, Asked};
 
-/// Up to so many nodes the answers for other drainers are added unasked.
+/// Maximum number of nodes for which other drainers are assessed without `--by`.
 const FEW: usize = 30;
 
-/// As many of them are told.
+/// Maximum number of other drainers to report.
 const TOLD: usize = 2;
 
-/// Reads the name of a drainer.
+/// Returns the parser for `--by`.
 pub fn drainer() -> impl TypedValueParser<Value = &'static Drainer> {
     let values = DRAINERS.iter().map(|drainer| {
         PossibleValue::new(drainer.name).aliases(drainer.also.iter().copied()).help(drainer.title)
@@ -24,12 +24,13 @@ pub fn drainer() -> impl TypedValueParser<Value = &'static Drainer> {
         .try_map(|name| drainers::named(&name).ok_or("there is no such drainer"))
 }
 
-/// The drainer asked for, unless that is kubectl.
+/// Returns the requested drainer, unless it is kubectl.
 pub fn other(by: Option<&'static Drainer>) -> Option<&'static Drainer> {
     by.filter(|drainer| drainer.name != "kubectl")
 }
 
-/// What those who mostly drain these nodes would do, where nobody asked for one.
+/// Predicts the outcome for the drainers that usually manage these nodes. Returns nothing if `--by`
+/// was given.
 pub fn others(
     snapshot: &Snapshot,
     found: &Found<'_>,

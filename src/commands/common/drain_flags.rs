@@ -11,8 +11,7 @@ use crate::kubernetes::selectors;
 
 use crate::commands::common::failure::Failure;
 
-/// What kubectl asks for at once, if nothing else is said (`k8s.io/kubectl/pkg/cmd/util/helpers.go`,
-/// DefaultChunkSize).
+/// kubectl's default list page size (`k8s.io/kubectl/pkg/cmd/util/helpers.go`, DefaultChunkSize).
 const CHUNK_SIZE: i64 = 500;
 
 /// The flags of `kubectl drain`, with its meanings; two of them are on by default.
@@ -67,10 +66,10 @@ pub struct KubectlDrainFlags {
 }
 
 impl KubectlDrainFlags {
-    /// The flags as rules read them.
+    /// Converts the arguments to the flags that the drain rules use.
     ///
     /// # Errors
-    /// A pod selector that does not parse.
+    /// Fails if the pod selector does not parse.
     pub fn flags(&self) -> Result<DrainFlags, Failure> {
         Ok(DrainFlags {
             force: self.force,
@@ -92,12 +91,12 @@ impl KubectlDrainFlags {
         })
     }
 
-    /// Whether the API server is asked to try the drain.
+    /// Returns whether `--dry-run=server` was given.
     pub fn asks_server(&self) -> bool {
         self.dry_run.as_deref() == Some("server")
     }
 
-    /// The flags as words of a command line; those at kubectl's own defaults are left out.
+    /// Returns the flags as `kubectl drain` arguments, omitting those at kubectl's defaults.
     pub fn words(&self) -> Vec<String> {
         let mut words = Vec::new();
         let switches = [
@@ -129,10 +128,10 @@ impl KubectlDrainFlags {
     }
 }
 
-/// Reads a label selector, as kubectl does.
+/// Parses a label selector as kubectl does.
 ///
 /// # Errors
-/// It is none.
+/// Fails on invalid selector syntax.
 pub fn selector(text: &str) -> Result<LabelSelector, String> {
     selectors::parse(text).map_err(|error| error.to_string())
 }

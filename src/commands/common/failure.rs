@@ -1,35 +1,35 @@
-//! Why a command cannot answer.
+//! The error type of all commands.
 
 use crate::cluster::connect::ConnectError;
 use crate::cluster::input_error::InputError;
 use crate::document::kubectl::Kubectl;
 use crate::text::harmless;
 
-/// An error at the edge: what happened, what to do, and how to exit.
+/// A user-facing error with an optional hint and an exit code.
 #[derive(Debug)]
 pub struct Failure {
-    /// What was tried and what happened; the first line says it all.
+    /// What was attempted and what went wrong. The first line is a complete summary.
     pub message: String,
     /// Causes, outermost first.
     pub causes: Vec<String>,
-    /// What to do.
+    /// Suggested fix.
     pub hint: Option<String>,
-    /// Exit code: 2 for usage, 3 for what cannot be read.
+    /// Exit code: 2 for a usage error, 3 for unreadable input.
     pub exit: u8,
 }
 
 impl Failure {
-    /// A wrong question.
+    /// Creates a usage error (exit code 2).
     pub fn usage(message: impl Into<String>, hint: Option<String>) -> Self {
         Self { message: message.into(), causes: Vec::new(), hint, exit: 2 }
     }
 
-    /// A cluster or a file that cannot be read.
+    /// Creates an error for a cluster or file that cannot be read (exit code 3).
     pub fn unreadable(message: impl Into<String>, hint: Option<String>) -> Self {
         Self { message: message.into(), causes: Vec::new(), hint, exit: 3 }
     }
 
-    /// The same, with the connection flags in the commands of its hint, so that they reach the same
+    /// Adds the connection flags to the kubectl commands in the hint, so that they target the same
     /// cluster.
     pub fn repeating(mut self, kubectl: &Kubectl) -> Self {
         for verb in ["auth", "config", "get"] {
@@ -41,12 +41,12 @@ impl Failure {
         self
     }
 
-    /// The text for standard error.
+    /// Formats the failure as an error for stderr.
     pub fn text(&self) -> String {
         self.labeled("error")
     }
 
-    /// The same, where the command goes on.
+    /// Formats the failure as a warning, for a command that continues.
     pub fn warning(&self) -> String {
         self.labeled("warning")
     }
@@ -59,7 +59,7 @@ impl Failure {
     }
 }
 
-/// Text without control characters, line by line.
+/// Sanitizes control characters while keeping line breaks.
 fn clean(text: &str) -> String {
     text.lines().map(|line| harmless(line, false)).collect::<Vec<_>>().join("\n")
 }

@@ -1,4 +1,4 @@
-//! Flags that questions have in common.
+//! Flags shared by several commands.
 
 use std::path::PathBuf;
 
@@ -94,7 +94,8 @@ pub enum Format {
 }
 
 impl Format {
-    /// Whether it prints ways out. To search for them takes longer than the rest of an answer.
+    /// Returns whether the format shows remediations. Searching for them takes longer than the rest
+    /// of the assessment.
     pub fn shows_ways(self) -> bool {
         !matches!(self, Self::Name | Self::Prometheus)
     }
@@ -124,7 +125,7 @@ pub enum FailOn {
     Never,
 }
 
-/// Reads a verdict for `--fail-on` of a command without `--since`.
+/// Returns the `--fail-on` parser for commands without `--since`, which rejects `new`.
 pub fn verdict() -> impl TypedValueParser<Value = FailOn> {
     let verdicts = FailOn::value_variants().iter().filter(|value| **value != FailOn::New);
     PossibleValuesParser::new(verdicts.filter_map(FailOn::to_possible_value))
@@ -185,7 +186,7 @@ pub struct ViewFlags {
 }
 
 impl ViewFlags {
-    /// What the way to the answer needs of them.
+    /// Returns the flags that the read-only pipeline needs.
     pub fn given(&self) -> Given<'_> {
         Given {
             source: &self.source,
@@ -201,10 +202,10 @@ impl ViewFlags {
     }
 }
 
-/// Reads `CODE[=NAME]` of `--accept`.
+/// Parses an `--accept` value of the form `CODE[=NAME]`.
 ///
 /// # Errors
-/// There is no such code, or it cannot be accepted.
+/// Fails if the code is unknown or cannot be accepted, or if the name is empty.
 pub fn accepted(text: &str) -> Result<Accepted, String> {
     let (code, name) = match text.split_once('=') {
         Some((code, name)) => (code, Some(name.to_owned())),
@@ -220,10 +221,10 @@ pub fn accepted(text: &str) -> Result<Accepted, String> {
     Ok(Accepted { code, name })
 }
 
-/// Reads a code, or says which one could be meant.
+/// Parses a finding code.
 ///
 /// # Errors
-/// There is no such code.
+/// Fails if the code is unknown. The message suggests similar codes.
 pub fn code(text: &str) -> Result<Code, String> {
     text.parse().map_err(|()| {
         let like: Vec<&str> = Code::like(text).into_iter().map(Code::as_str).collect();

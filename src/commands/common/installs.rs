@@ -1,4 +1,4 @@
-//! Which install is meant, where there are several.
+//! Selects one of several GPUStack installations.
 
 use std::io::{self, BufRead, IsTerminal, Write};
 
@@ -7,10 +7,10 @@ use crate::text::harmless;
 
 use crate::commands::common::failure::Failure;
 
-/// The install meant: asked for on a terminal, an error elsewhere.
+/// Prompts the user to pick an installation.
 ///
 /// # Errors
-/// There are several, and nobody says which.
+/// Fails if there is no terminal or the user gives no answer.
 pub fn which(mut installs: Vec<Install<'_>>) -> Result<Install<'_>, Failure> {
     let list: Vec<String> = installs
         .iter()
@@ -30,7 +30,8 @@ pub fn which(mut installs: Vec<Install<'_>>) -> Result<Install<'_>, Failure> {
     }
 }
 
-/// Asks for one of the items by its number, until the answer is one; `None` where nobody answers.
+/// Prompts until the user enters a valid item number. Returns `None` on end of input or an I/O
+/// error.
 fn choose(
     items: &[String],
     answers: &mut impl BufRead,

@@ -1,4 +1,5 @@
-//! `--metrics-to`: metrics where Prometheus finds them, from a container with nothing else in it.
+//! `--metrics-to`: delivers metrics to a file or a Pushgateway, without needing other tools in the
+//! container.
 
 use std::io::{self, Write};
 use std::path::Path;
@@ -18,17 +19,16 @@ use crate::text::harmless;
 
 use crate::commands::common::failure::Failure;
 
-/// How long a Pushgateway may take.
+/// Timeout for a Pushgateway request.
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// How much of its answer is repeated.
+/// Maximum number of characters of a Pushgateway error response to show.
 const ANSWER: usize = 300;
 
-/// Writes the metrics of a document to a file, or puts them to a Pushgateway in place of those
-/// before.
+/// Writes a document's metrics to a file or a Pushgateway, replacing the previous ones.
 ///
 /// # Errors
-/// The document has none, or they cannot be delivered.
+/// Fails if the document has no metrics or delivery fails.
 pub async fn deliver(document: &impl Report, command: &str, target: &str) -> Result<(), Failure> {
     let Some(metrics) = document.metrics() else { return Err(none()) };
     let mut text = Vec::new();
@@ -47,13 +47,14 @@ pub async fn deliver(document: &impl Report, command: &str, target: &str) -> Res
     }
 }
 
-/// That a command has no metrics.
+/// Builds the error for a command that has no metrics.
 pub fn none() -> Failure {
     let hint = "ask `drain-preflight --each`, `verify` or `stuck`".to_owned();
     Failure::usage("there are no metrics of this", Some(hint))
 }
 
-/// Writes a file whole or not at all, for everybody to read: node-exporter is another user.
+/// Replaces a file atomically. The file is world-readable because node-exporter runs as another
+/// user.
 fn replace(path: &Path, text: &[u8]) -> io::Result<()> {
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
     let mut file = NamedTempFile::new_in(folder.unwrap_or(Path::new(".")))?;
@@ -63,7 +64,7 @@ fn replace(path: &Path, text: &[u8]) -> io::Result<()> {
     file.persist(path).map(drop).map_err(io::Error::from)
 }
 
-/// Puts the text in place of the group's metrics (`prometheus/pushgateway`, `README.md`, PUT).
+/// Replaces the metrics of a Pushgateway group (`prometheus/pushgateway`, `README.md`, PUT).
 async fn put(command: &str, target: &str, text: Vec<u8>) -> Result<(), String> {
     let address: Uri = target.parse().map_err(|error| format!("{error}"))?;
     let address = match address.path() {

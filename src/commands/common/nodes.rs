@@ -1,4 +1,4 @@
-//! Which nodes a question is about.
+//! Resolves node names and selectors given on the command line.
 
 use crate::cluster::connect::closest;
 use crate::cluster::files;
@@ -8,10 +8,10 @@ use crate::kubernetes::selectors;
 
 use crate::commands::common::failure::Failure;
 
-/// The nodes named, or those with the labels; without either all of them.
+/// Returns the nodes that match the names or the selector, or all nodes if neither is given.
 ///
 /// # Errors
-/// There is no such node, or none was read.
+/// Fails if a name or the selector matches no node, or if no nodes could be read.
 pub fn named(
     names: &[String],
     selector: Option<&LabelSelector>,
@@ -19,7 +19,7 @@ pub fn named(
 ) -> Result<Vec<String>, Failure> {
     let nodes = match snapshot.nodes.all() {
         Ok(nodes) => nodes,
-        // Pods name theirs.
+        // The node list is unavailable, but pods name the nodes they run on.
         Err(_) if selector.is_none() && !snapshot.nodes.seen().is_empty() => snapshot.nodes.seen(),
         Err(missing) => {
             return Err(Failure::unreadable(
@@ -95,7 +95,7 @@ pub fn named(
     Ok(chosen)
 }
 
-/// The names given, without `node/`.
+/// Strips the `node/`, `nodes/` or `no/` prefix from each name.
 pub fn plain(names: &[String]) -> Vec<String> {
     let without = |name: &String| {
         let mut prefixes = ["node/", "nodes/", "no/"].iter();

@@ -1,4 +1,4 @@
-//! What an older kubectl, which is the one found here, would do otherwise.
+//! Warns when the installed kubectl is old enough to behave differently from the prediction.
 
 use std::process::{Command, Stdio};
 
@@ -7,12 +7,12 @@ use serde_json::Value;
 use crate::cluster::snapshot::Snapshot;
 use crate::text::harmless;
 
-/// From this version on only the DaemonSets of `apps/v1` are some to kubectl
+/// First kubectl minor version that treats only `apps/v1` DaemonSets as DaemonSets
 /// (`k8s.io/kubectl/pkg/drain/filters.go`, daemonSetFilter).
 const TELLS_DAEMON_SETS: u64 = 34;
 
-/// Notes on standard error that the node is refused for pods of another API's DaemonSets: an older
-/// kubectl looks for their controllers in `apps/v1` and finds none.
+/// Warns on stderr if the installed kubectl would refuse to drain because a pod belongs to a
+/// DaemonSet of another API group. Older versions look for the controller in `apps/v1` and fail.
 pub fn note_daemon_sets(snapshot: &Snapshot, nodes: &[String], force: bool) {
     let pods = nodes.iter().flat_map(|node| snapshot.pods.seen_on(node));
     let mut others = pods.filter(|pod| {
@@ -33,7 +33,7 @@ pub fn note_daemon_sets(snapshot: &Snapshot, nodes: &[String], force: bool) {
     }
 }
 
-/// The minor version of the kubectl that is found.
+/// Returns the minor version of the kubectl on `PATH`.
 fn minor() -> Option<u64> {
     let kubectl = which::which("kubectl").ok()?;
     let output = Command::new(kubectl)

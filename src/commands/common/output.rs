@@ -1,4 +1,4 @@
-//! An answer in the format asked for.
+//! Prints a result in the format selected by `-o`.
 
 use std::io::{self, BufWriter, Write};
 
@@ -13,10 +13,10 @@ use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{Color, Format, OutputFlags};
 use crate::commands::common::metrics;
 
-/// Prints a document in the format asked for.
+/// Prints a document to stdout.
 ///
 /// # Errors
-/// It cannot be written, or not in this format.
+/// Fails if the document does not support the format or cannot be written.
 pub fn print(document: &impl Report, flags: &OutputFlags) -> Result<(), Failure> {
     if flags.output == Format::Sh && document.script().is_none() {
         let hint = "it is for drain-plan, and for a drain-preflight with a way out".to_owned();
@@ -29,8 +29,7 @@ pub fn print(document: &impl Report, flags: &OutputFlags) -> Result<(), Failure>
     printed(write(document, flags, &mut out).and_then(|()| out.flush()))
 }
 
-/// Notes each `--accept` that no finding is covered by: its name may be misspelt, or there is
-/// nothing to accept any more.
+/// Warns about each `--accept` that matches no finding, because it is misspelled or obsolete.
 pub fn note_unmatched(accept: &[Accepted], document: &impl Report) {
     for accepted in accept {
         if !document.findings().into_iter().flatten().any(|finding| accepted.covers(finding)) {
@@ -42,28 +41,28 @@ pub fn note_unmatched(accept: &[Accepted], document: &impl Report) {
     }
 }
 
-/// What came of writing the answer.
+/// Converts the result of writing to stdout into a command result.
 ///
 /// # Errors
-/// It could not be written, and somebody still reads.
+/// Fails on any write error except a broken pipe.
 pub fn printed(outcome: io::Result<()>) -> Result<(), Failure> {
     match outcome {
-        // Whoever reads has read enough.
+        // The reader closed the pipe early, as `head` does.
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
         Err(error) => Err(unwritten(&error)),
         Ok(()) => Ok(()),
     }
 }
 
-/// That the answer cannot be written.
+/// Builds the error for output that cannot be written.
 pub fn unwritten(error: &io::Error) -> Failure {
     Failure::unreadable(format!("cannot write the answer: {error}"), None)
 }
 
-/// Writes a document in the format asked for.
+/// Writes a document to `out` in the selected format.
 ///
 /// # Errors
-/// What writing fails with.
+/// Returns any write error.
 pub fn write(document: &impl Report, flags: &OutputFlags, out: &mut dyn Write) -> io::Result<()> {
     let color = match flags.color {
         Color::Auto => anstream::ColorChoice::Auto,

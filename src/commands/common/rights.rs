@@ -1,4 +1,4 @@
-//! `--explain-rbac`: the least rights that a command needs.
+//! `--explain-rbac`: prints the minimal RBAC roles that a command needs.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
@@ -14,19 +14,18 @@ use crate::text::harmless;
 
 use crate::commands::common::failure::Failure;
 
-/// What a command lists, and what it has the API server try without storing it. No command needs
-/// another verb.
+/// The permissions that a command needs. Commands only list objects and send dry-run requests.
 #[derive(Clone, Debug)]
 pub struct Rights {
-    /// Kinds that it may list.
+    /// Kinds that the command may list.
     pub kinds: BTreeSet<Kind>,
-    /// Namespaced kinds of which one namespace is not enough.
+    /// Namespaced kinds that must be listed in all namespaces.
     pub everywhere: &'static [Kind],
-    /// Whether it reads the Secret of the install's release.
+    /// Whether the command reads the installation's Helm release Secret.
     pub secrets: bool,
-    /// Whether it reads kubeadm's configuration.
+    /// Whether the command reads kubeadm's ConfigMap.
     pub kubeadm: bool,
-    /// What it has the API server try: verb and resource of the core group.
+    /// Verb and core-group resource of each dry-run request.
     pub tries: &'static [(&'static str, &'static str)],
 }
 
@@ -49,7 +48,7 @@ struct Rule {
     verbs: [&'static str; 1],
 }
 
-/// One rule for each API group.
+/// Builds one `list` rule per API group.
 fn rules(kinds: impl Iterator<Item = Kind>) -> Vec<Rule> {
     let mut groups: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for kind in kinds {
@@ -64,7 +63,7 @@ fn rules(kinds: impl Iterator<Item = Kind>) -> Vec<Rule> {
     groups.into_iter().map(rule).collect()
 }
 
-/// One rule for each verb with which something is tried.
+/// Builds one rule per verb used in dry-run requests.
 fn tried(rights: &Rights) -> Vec<Rule> {
     let mut verbs: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for (verb, resource) in rights.tries {
@@ -79,11 +78,11 @@ fn tried(rights: &Rights) -> Vec<Rule> {
     verbs.into_iter().map(rule).collect()
 }
 
-/// Prints the roles, and how to grant them: for the whole cluster, or as far as one namespace
-/// suffices for it alone.
+/// Prints the roles and the commands that bind them. With a namespace, permissions are limited to
+/// it wherever possible.
 ///
 /// # Errors
-/// Standard output cannot be written.
+/// Fails if stdout cannot be written.
 pub fn print(
     command: &str,
     rights: &Rights,
@@ -129,13 +128,13 @@ fn write(
         });
     }
     let narrow = namespace.is_some();
-    // Pods are evicted and made in namespaces.
+    // Evicting and creating pods are namespaced, so with `-n` those rules go in the Role instead.
     if !narrow {
         roles[0].rules.extend(tried(rights));
     }
     writeln!(out, "# All that {command} reads. Apply it, and grant it to USER:")?;
     writeln!(out, "#   {}", harmless(&grant("clusterrole", &[]), false))?;
-    // Secrets are for nobody to read everywhere.
+    // Never grant cluster-wide access to Secrets.
     if let Some(namespace) = namespace.or(rights.secrets.then_some(DEFAULT_NAMESPACE)) {
         writeln!(out, "#   {}", harmless(&grant("role", &["-n", namespace]), false))?;
         if rights.kinds.iter().any(|kind| !cluster(kind)) {

@@ -1,5 +1,4 @@
-//! `--since`: the same question about an earlier time, as a document that it was answered with or
-//! as a snapshot of the cluster.
+//! `--since`: compares the result with an earlier one, given as JSON output or as a snapshot.
 
 use std::fs::File;
 use std::io::BufReader;
@@ -17,11 +16,11 @@ use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::SourceFlags;
 use crate::commands::reading;
 
-/// What differs from the answer in the file, or from that to the cluster in the file; and whether
-/// something is not known today that could be new.
+/// Returns the changes since the result or snapshot in `file`, and whether the current result has
+/// unknowns that could hide a new finding.
 ///
 /// # Errors
-/// The file cannot be read, or answers another question.
+/// Fails if the file cannot be read, or is the output of another command or other drain flags.
 pub fn changes<Q: Question>(
     question: &Q,
     connection: &ConnectionFlags,
@@ -63,7 +62,7 @@ pub fn changes<Q: Question>(
     Ok((Changes::between(&before, &now), now.is_open()))
 }
 
-/// What the file says, where it is a document; `None` where it may hold objects.
+/// Parses the file as earlier JSON output. Returns `None` if it is not, since it may be a snapshot.
 fn printed(file: &Path, name: &str) -> Result<Option<Answered>, Failure> {
     let open = File::open(file)
         .map_err(|error| Failure::unreadable(format!("cannot read {name}: {error}"), None))?;

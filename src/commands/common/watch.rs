@@ -1,4 +1,4 @@
-//! `-w`: the same answer again, whenever it differs.
+//! `-w`: polls the cluster and prints the result whenever it changes.
 
 use std::io::{self, IsTerminal, Write};
 use std::pin::pin;
@@ -16,13 +16,13 @@ use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::Format;
 use crate::commands::common::output;
 
-/// How long a watch waits before it reads again: a change shows within two seconds.
+/// Polling interval, chosen so that a change shows within two seconds.
 const PAUSE: Duration = Duration::from_secs(1);
 
-/// Shows the answer whenever it differs, until Ctrl-C.
+/// Prints the result whenever it changes, until Ctrl-C.
 ///
 /// # Errors
-/// There is no first answer, or nowhere to write it.
+/// Fails if the first assessment fails or stdout cannot be written.
 pub async fn run(
     question: &impl Question,
     connection: &ConnectionFlags,
@@ -39,7 +39,7 @@ pub async fn run(
     let screen =
         io::stdout().is_terminal() && matches!(given.output.output, Format::Table | Format::Wide);
     let (mut shown, mut chosen, mut said): (Option<Vec<u8>>, _, _) = (None, None, String::new());
-    // One listener for all turns: a new one each time would miss what comes between them.
+    // Reuse one listener: a new one per iteration would miss signals that arrive in between.
     let mut interrupt = pin!(tokio::signal::ctrl_c());
     loop {
         let turn = async {
@@ -47,7 +47,7 @@ pub async fn run(
             let mut text = Vec::new();
             output::write(&document, given.output, &mut text)
                 .map_err(|error| output::unwritten(&error))?;
-            // A screen shows how time goes by; a file gets a new document only for something new.
+            // A terminal is redrawn as ages advance. Other output repeats only on a real change.
             let essence = if screen { text.clone() } else { essence(&document)? };
             Ok::<_, Failure>((text, essence))
         };
@@ -57,8 +57,7 @@ pub async fn run(
         };
         let (text, essence) = match (text, &shown) {
             (Ok(found), _) => found,
-            // What could be shown once may be shown again: a server that restarts is no reason to
-            // end.
+            // After the first success, errors are not fatal: the API server may just be restarting.
             (Err(failure), Some(_)) => {
                 if said != failure.text() {
                     said = failure.text();
@@ -91,7 +90,7 @@ pub async fn run(
     }
 }
 
-/// What a document says besides how late it is.
+/// Serializes a document without its time-dependent fields, for change detection.
 fn essence(document: &impl Report) -> Result<Vec<u8>, Failure> {
     let unwritten = |error: serde_json::Error| output::unwritten(&io::Error::other(error));
     let mut value = serde_json::to_value(document).map_err(unwritten)?;

@@ -1,4 +1,4 @@
-//! What the user is told and asked before anything is changed.
+//! The preflight summary and confirmation prompt shown before any change.
 
 use std::io::{self, BufRead, IsTerminal};
 
@@ -11,11 +11,11 @@ use crate::document::words::{counted, says, sentence, some_of};
 use crate::render::page::Report;
 use crate::text::{aside, harmless};
 
-/// Pods that the question names before it counts.
+/// Maximum number of pods that the prompt lists by name.
 const NAMED: usize = 6;
 
-/// Until [`crate::commands::execution::restore::Changes`] begin, a signal ends the command, which says that it has
-/// changed nothing.
+/// Installs a signal handler that exits and reports that nothing was changed. It applies until
+/// [`crate::commands::execution::restore::Changes`] takes over.
 pub fn unchanged_until_agreed() {
     signals::tell(|signal| {
         progress::clear_line();
@@ -24,13 +24,13 @@ pub fn unchanged_until_agreed() {
     });
 }
 
-/// Prints the answer of the preflight, and whatever else is lost or at risk, a line each; why
-/// nothing is drained, where it speaks against it.
+/// Prints the preflight's headline and one line per remaining warning or error. Returns the reason
+/// to refuse the drain if the verdict is `unsafe` or `unknown`.
 pub fn show(document: &DrainPreflight) -> Option<String> {
     let page = document.page(false);
     let headline = page.headline()?;
     crate::tell!("{:<9}{}", headline.word(), harmless(&headline.text, false));
-    // All of them, however many: the page leaves out what does not fit on a screen.
+    // Use the document's findings, because the page omits those that do not fit on a screen.
     for finding in document.findings.iter().filter(|finding| finding.severity > Severity::Info) {
         if !says(&headline.text, &finding.message) {
             crate::tell!("{:9}{}", "", harmless(&sentence(&finding.message), false));
@@ -46,7 +46,7 @@ pub fn show(document: &DrainPreflight) -> Option<String> {
     })
 }
 
-/// What no uncordon brings back, in a sentence.
+/// Returns a sentence that lists the pods and data the drain would delete permanently.
 pub fn lost(document: &DrainPreflight) -> Option<String> {
     let gone = |finding: &&Finding| {
         matches!(finding.code, Code::UnmanagedPod | Code::OrphanedPod | Code::OrphanedDaemonSetPod)
@@ -75,15 +75,15 @@ pub fn lost(document: &DrainPreflight) -> Option<String> {
     (!lost.is_empty()).then(|| format!("Deleted permanently: {}.", lost.join("; ")))
 }
 
-/// Whether there is somebody to ask.
+/// Returns whether a terminal is available for prompting.
 pub fn can_ask() -> bool {
     io::stdin().is_terminal() && io::stderr().is_terminal()
 }
 
-/// Asks before anything is changed; `Ok(false)` is a no.
+/// Asks for confirmation, and returns `Ok(false)` if the user declines.
 ///
 /// # Errors
-/// Nobody can answer, and `--yes` was not given.
+/// Fails if there is no terminal and `--yes` was not given.
 pub fn confirmed(lost: Option<&str>, question: &str, yes: bool) -> Result<bool, Failure> {
     let lost = lost.map(|lost| format!("{}\n", harmless(lost, false))).unwrap_or_default();
     if yes {

@@ -1,5 +1,5 @@
-//! The real kubectl as a child process: the same cluster, the same user, in a process group of its
-//! own, so that Ctrl-C reaches it only through this program.
+//! Runs the real kubectl against the same cluster and as the same user. The child gets its own
+//! process group, so that Ctrl-C reaches it only through this program.
 
 use std::collections::BTreeSet;
 use std::process::{Output, Stdio};
@@ -16,15 +16,15 @@ use crate::commands::execution::say;
 
 const PROGRAM: &str = "kubectl";
 
-/// How kubectl is called.
+/// A kubectl runner with fixed connection flags.
 #[derive(Clone, Debug)]
 pub struct Kubectl {
     flags: Vec<String>,
 }
 
 impl Kubectl {
-    /// With the connection flags given, and the context that was found: a kubeconfig that changes
-    /// meanwhile changes nothing.
+    /// Creates a runner from the connection flags. Pins the resolved context, so that switching the
+    /// kubeconfig's current context meanwhile has no effect.
     pub fn new(connection: &ConnectionFlags, context: Option<&str>) -> Self {
         let mut flags: Vec<String> =
             connection.repeat().iter().map(|word| unquoted(word)).collect();
@@ -46,26 +46,25 @@ impl Kubectl {
     fn command(&self, words: &[String]) -> std::process::Command {
         let mut command = std::process::Command::new(PROGRAM);
         command.args(&self.flags).args(words).stdin(Stdio::null());
-        // Ctrl-C at the terminal is for this program alone.
+        // Keep the terminal's Ctrl-C from reaching kubectl.
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(&mut command, 0);
         command
     }
 
-    /// Runs a command to its end, whatever happens meanwhile.
+    /// Runs a command to completion. Blocks, so it cannot be cancelled.
     ///
     /// # Errors
-    /// There is no kubectl.
+    /// Fails if kubectl cannot be started.
     pub fn call<S: AsRef<str>>(&self, words: &[S]) -> Result<Output, Failure> {
         let words: Vec<String> = words.iter().map(|word| word.as_ref().to_owned()).collect();
         self.command(&words).output().map_err(|error| missing(&error.to_string()))
     }
 
-    /// Runs a command to its end; what it printed, or what went wrong. It ends with who waits for
-    /// it.
+    /// Runs a command and returns its stdout. Dropping the future kills the process.
     ///
     /// # Errors
-    /// There is no kubectl, or it fails.
+    /// Fails if kubectl cannot be started or exits with an error.
     pub async fn run(&self, words: &[String]) -> Result<String, Failure> {
         let mut command = Command::from(self.command(words));
         let output = command.kill_on_drop(true).output().await;
@@ -79,10 +78,10 @@ impl Kubectl {
         }
     }
 
-    /// Starts a command, and passes on each line that it prints, once.
+    /// Spawns a command and forwards its output to stderr, skipping repeated lines.
     ///
     /// # Errors
-    /// There is no kubectl.
+    /// Fails if kubectl cannot be started.
     pub fn start(&self, words: &[String]) -> Result<Child, Failure> {
         let mut command = Command::from(self.command(words));
         command.stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true);
@@ -98,10 +97,10 @@ impl Kubectl {
     }
 }
 
-/// Looks for kubectl, before anything is read for it.
+/// Checks that kubectl is installed, so that a command can fail before reading the cluster.
 ///
 /// # Errors
-/// There is none.
+/// Fails if kubectl is not on `PATH`.
 pub fn look_for_kubectl() -> Result<(), Failure> {
     which::which(PROGRAM).map(|_| ()).map_err(|error| missing(&error.to_string()))
 }
@@ -113,7 +112,7 @@ fn missing(error: &str) -> Failure {
     )
 }
 
-/// What was printed, as text.
+/// Converts process output to trimmed text.
 pub fn said(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).trim().to_owned()
 }

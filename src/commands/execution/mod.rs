@@ -1,5 +1,7 @@
-//! The commands that change something, after asking: `drain` and `failover-drill`. Both run the
-//! real kubectl, watched.
+//! Support for `drain` and `failover-drill`, the commands that modify the cluster.
+//!
+//! `asking` gets the user's confirmation, `way_out` applies a remediation, `child` runs the real
+//! kubectl, `watch` polls the cluster during the drain, and `restore` undoes the changes.
 
 pub mod asking;
 pub mod child;
@@ -18,12 +20,12 @@ use crate::commands::common::output::print;
 use crate::render::page::Report;
 use crate::text::harmless;
 
-/// Says on standard error what happens, with the time.
+/// Logs a timestamped progress message to stderr.
 pub fn say(text: &str) {
     crate::tell!("{} {}", Zoned::now().strftime("%H:%M:%S"), harmless(text, false));
 }
 
-/// Refuses a form that no report has, before anything is changed.
+/// Rejects output formats that reports do not support. Call this before changing anything.
 pub fn printable(output: &OutputFlags) -> Result<(), Failure> {
     if matches!(output.output, Format::Sh | Format::Prometheus) {
         let hint = "drain-preflight has scripts and metrics, and changes nothing".to_owned();
@@ -32,8 +34,7 @@ pub fn printable(output: &OutputFlags) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Prints the report; the result is the exit code. A report that cannot be written hides no failure
-/// of the work.
+/// Prints the report and returns the exit code. A write error never overrides a nonzero `exit`.
 pub fn reported(report: &impl Report, output: &OutputFlags, exit: u8) -> Result<u8, Failure> {
     match print(report, output) {
         Err(unwritten) if exit != 0 => {
@@ -44,7 +45,7 @@ pub fn reported(report: &impl Report, output: &OutputFlags, exit: u8) -> Result<
     }
 }
 
-/// Reads a duration that is none at all nowhere.
+/// Parses a nonzero Go duration.
 pub fn patience(text: &str) -> Result<Duration, String> {
     let found = go_duration(text).filter(|duration| !duration.is_zero());
     found.ok_or_else(|| format!("`{text}` is not a duration such as 30s, 5m or 1h30m"))

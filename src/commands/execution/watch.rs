@@ -1,4 +1,4 @@
-//! What a drain does to the cluster while it runs, looked at once a second.
+//! Polls the cluster while a drain runs.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
@@ -13,42 +13,43 @@ use crate::document::preflight::DrainPreflight;
 use crate::kubernetes::drain::{self, DrainFlags, Filtered};
 use crate::kubernetes::endpoints::PodRoute;
 
-/// Above this many namespaces their pods are read in one list.
+/// Maximum number of namespaces whose pods are listed separately. Above it, one cluster-wide list
+/// is used.
 const NAMESPACES_EACH: usize = 8;
 
-/// What is watched.
+/// The state tracked across polls of a running drain.
 pub struct Watch<'a> {
     reader: &'a Reader,
     before: &'a Snapshot,
     nodes: &'a [String],
     flags: &'a DrainFlags,
-    /// Services that were answered before, and which of them the preflight said would not be.
+    /// Services that had a ready endpoint before the drain, and whether an outage was predicted.
     services: Vec<(&'a Service, bool)>,
     namespaces: BTreeSet<String>,
-    /// When each lease lost its holder, and who that was.
+    /// The previous holder of each released lease, and when the release was seen.
     released: BTreeMap<String, (String, Instant)>,
     holders: BTreeMap<String, String>,
-    /// Leaders that moved.
+    /// Leader changes seen so far.
     pub leaders: Vec<LeaderMove>,
-    /// What was seen last.
+    /// The latest successful poll.
     pub last: Option<Look>,
 }
 
-/// One look.
+/// The result of one poll.
 #[derive(Clone, Debug, Default)]
 pub struct Look {
-    /// Pods that kubectl removes and that are there, `namespace/name`.
+    /// Pods that kubectl has yet to remove, as `namespace/name`.
     pub left: BTreeSet<String>,
-    /// Services that nobody answers, though that was not foretold.
+    /// Services that have no ready endpoint although no outage was predicted.
     pub unforeseen: Vec<String>,
-    /// Nodes that take pods again.
+    /// Drained nodes that are no longer cordoned.
     pub uncordoned: Vec<String>,
-    /// What differs whenever something moves.
+    /// Fingerprint of PDB and pod state, compared between polls to detect progress.
     pub progress: Vec<(String, bool, bool)>,
 }
 
 impl<'a> Watch<'a> {
-    /// Watches what the snapshot holds, which was read right before.
+    /// Creates a watch whose baseline is a snapshot read just before the drain.
     pub fn new(
         reader: &'a Reader,
         snapshot: &'a Snapshot,
@@ -83,10 +84,10 @@ impl<'a> Watch<'a> {
         watch
     }
 
-    /// Looks once.
+    /// Polls the cluster once.
     ///
     /// # Errors
-    /// The server cannot be reached.
+    /// Fails if the API server is unreachable, or listing nodes or pods fails.
     pub async fn look(&mut self) -> Result<Look, Failure> {
         let mut wanted = vec![(Kind::Node, Scope::Cluster), (Kind::DaemonSet, Scope::Cluster)];
         let scopes = || self.namespaces.iter().cloned().map(Scope::Namespace);
@@ -101,7 +102,7 @@ impl<'a> Watch<'a> {
         wanted.extend(scopes().map(|scope| (Kind::PodDisruptionBudget, scope)));
         let mut now = Snapshot { source: Source::Live, ..Snapshot::default() };
         self.reader.read(&wanted, &mut now).await?;
-        // What is not shown is not gone.
+        // A failed list must not be mistaken for deleted objects.
         for kind in [Kind::Node, Kind::Pod] {
             let failed =
                 now.objects.coverage(kind).filter_map(|(_, outcome)| outcome.as_ref().err());
@@ -145,14 +146,14 @@ impl<'a> Watch<'a> {
         Ok(look)
     }
 
-    /// Whether a pod has taken the place of one of its name, as those of a StatefulSet do.
+    /// Returns whether the pod replaced an earlier one with the same name, as StatefulSet pods do.
     fn is_new(&self, pod: &Pod) -> bool {
         let old = self.before.pods.find(&pod.metadata.namespace, &pod.metadata.name);
         let started = |pod: &Pod| pod.status.start_time.get();
         old.is_some_and(|old| started(old).is_some() && started(old) != started(pod))
     }
 
-    /// Notes who led and who leads.
+    /// Records changes of lease holders.
     fn follow_leases(&mut self, now: &Snapshot) {
         for lease in now.leases.seen() {
             let key = format!("{}/{}", lease.metadata.namespace, lease.metadata.name);
@@ -175,7 +176,7 @@ impl<'a> Watch<'a> {
     }
 }
 
-/// Whether somebody answers a Service, by its pods.
+/// Returns whether a pod is serving the Service.
 fn answered(service: &Service, snapshot: &Snapshot) -> bool {
     let Some(route) = PodRoute::of(service).next() else { return true };
     let pods = snapshot.pods.seen_in(&service.metadata.namespace).iter();

@@ -1,4 +1,4 @@
-//! The way out of a drain, done for the user: the changes before the drain, and what puts them back.
+//! Applies a remediation for the user: makes its changes before the drain and registers their undo.
 
 use crate::checks::drain::preflight::Request;
 use crate::cluster::snapshot::Snapshot;
@@ -12,26 +12,27 @@ use crate::document::preflight::DrainPreflight;
 use crate::gpustack::install;
 use crate::{inference, remediation};
 
-/// Words for kubectl, without its connection flags.
+/// kubectl arguments, without connection flags.
 pub type Words = Vec<String>;
 
-/// A way out that kubectl alone can go.
+/// A remediation that consists only of kubectl commands.
 #[derive(Clone, Debug)]
 pub struct WayOut {
-    /// The drain, with the flags that it needs.
+    /// The drain request, with the flags that the remediation needs.
     pub drain: Request,
-    /// Verdict of that drain.
+    /// Predicted verdict of that drain.
     pub verdict: Verdict,
-    /// What goes down all the same.
+    /// Downtime that the remediation does not prevent.
     pub downtime: Vec<Downtime>,
-    /// What is run before the drain.
+    /// Actions to run before the drain.
     pub before: Vec<Action>,
-    /// What puts everything back, the cordons of the drained nodes too.
+    /// Actions that undo everything, including the cordons of the drained nodes.
     pub after: Vec<Action>,
 }
 
 impl WayOut {
-    /// The first way out of a drain, where it surely leads to the end and needs nobody's hands.
+    /// Returns the first remediation, if it is certain to let the drain finish and needs no manual
+    /// step.
     pub fn find(snapshot: &Snapshot, request: &Request, document: &DrainPreflight) -> Option<Self> {
         let mut assumed = snapshot.clone();
         inference::assume(&mut assumed);
@@ -47,7 +48,7 @@ impl WayOut {
         let finishes = way.outcome == DrainOutcome::Finishes && way.certainty == Certainty::Certain;
         // Manual steps, a second drain and other programs need a person.
         let by_hand = way.before.iter().any(|command| command.action.argv().is_none());
-        // What is left Terminating somebody has to look after.
+        // Pods left in Terminating would need manual cleanup.
         let leaves =
             drain.flags.skip_wait_for_delete_timeout != request.flags.skip_wait_for_delete_timeout;
         (finishes && !by_hand && !leaves && !drain.one_by_one).then(|| Self {
@@ -59,13 +60,13 @@ impl WayOut {
         })
     }
 
-    /// The command lines before the drain, as they can be pasted.
+    /// Returns the commands to run before the drain, quoted for a shell.
     pub fn lines(&self) -> impl Iterator<Item = String> {
         self.before.iter().filter_map(Action::argv).map(|words| self.drain.kubectl.line(words))
     }
 
-    /// What puts the changes back, once it is the drain that keeps the nodes cordoned. Nothing waits
-    /// for what is Pending until the uncordon.
+    /// Returns the undo commands for after the drain has started. They leave the drained nodes
+    /// cordoned, and skip waits because pods may stay Pending until the uncordon.
     pub fn restore(&self) -> Vec<Words> {
         let needed = self.after.iter().filter(|action| match action {
             Action::Wait { .. } => false,
@@ -75,10 +76,10 @@ impl WayOut {
         needed.filter_map(Action::argv).collect()
     }
 
-    /// Makes the changes, one after the other.
+    /// Runs the preparatory commands in order, registering the undo commands before each.
     ///
     /// # Errors
-    /// The first that fails, and why.
+    /// Returns the message of the first command that fails.
     pub async fn prepare(&self, changes: &Changes, cordoned: &[String]) -> Result<(), String> {
         let mut undo = self.restore();
         let ours = self.drain.nodes.iter().filter(|node| !cordoned.contains(node));
