@@ -1,4 +1,4 @@
-//! What a drain leaves behind.
+//! Summarizes the cluster's state after a drain, and whether the next node may be drained.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +12,7 @@ use crate::simulation::trace::{FinalState, Outcomes, Trace};
 
 use super::{Context, losses, operators};
 
-/// What is left behind once the drain stands still.
+/// Builds the summary from all final states of the simulation.
 pub(super) fn after(context: &Context<'_>, unserved: &[UnservedRow]) -> After {
     let trace = context.trace;
     let ends = || trace.final_states.iter();
@@ -61,14 +61,15 @@ pub(super) fn after(context: &Context<'_>, unserved: &[UnservedRow]) -> After {
     }
 }
 
-/// What is to be said of these, if there are any.
+/// Formats `names`, the singular or plural verb, and `what` as a clause. Returns `None` if there
+/// are no names.
 fn told(names: &BTreeSet<String>, verbs: [&str; 2], what: &str) -> Option<String> {
     let verb = verbs[usize::from(names.len() > 1)];
     let names = Vec::from_iter(names.iter().cloned());
     (!names.is_empty()).then(|| format!("{} {verb} {what}", listed(&names)))
 }
 
-/// The workloads of replacements that wait for a node.
+/// Returns the workload of each replacement that is still waiting for a node.
 fn pending<'a>(trace: &'a Trace<'_>, end: &'a State<'_>) -> impl Iterator<Item = String> {
     let waits = end
         .replacements
@@ -77,7 +78,7 @@ fn pending<'a>(trace: &'a Trace<'_>, end: &'a State<'_>) -> impl Iterator<Item =
     waits.map(|replacement| trace.model.workload_of(replacement.controller).key.to_string())
 }
 
-/// The budgets that allow nothing more.
+/// Returns the PDBs that allow no further disruption.
 fn exhausted<'a>(trace: &'a Trace<'_>, end: &'a State<'_>) -> impl Iterator<Item = String> {
     let exhausted = trace
         .model
@@ -90,7 +91,7 @@ fn exhausted<'a>(trace: &'a Trace<'_>, end: &'a State<'_>) -> impl Iterator<Item
     })
 }
 
-/// The workloads with fewer Ready pods than before.
+/// Returns the workloads, except Jobs, that have fewer Ready pods than before the drain.
 fn short<'a>(trace: &'a Trace<'a>, end: &'a FinalState<'a>) -> impl Iterator<Item = String> {
     let short = trace.model.workloads.with_ids().filter(|(index, workload)| {
         let now = super::remaining::left(trace, end, *index, true);
@@ -100,7 +101,7 @@ fn short<'a>(trace: &'a Trace<'a>, end: &'a FinalState<'a>) -> impl Iterator<Ite
     short.map(|(_, workload)| workload.key.to_string())
 }
 
-/// The Services of webhooks and APIs that may have all of their endpoints on one node, and that.
+/// Returns each webhook or API Service whose endpoints may all be on one node, with that node.
 fn lonely_services<'a>(
     trace: &'a Trace<'a>,
     end: &'a State<'a>,
@@ -115,7 +116,7 @@ fn lonely_services<'a>(
     })
 }
 
-/// The one node that may hold all endpoints of something served at the end.
+/// Returns a node that may host all of the backend's endpoints in this final state.
 fn only_node(trace: &Trace<'_>, end: &State<'_>, backend: BackendId) -> Option<String> {
     let entry = &trace.model.backends[backend];
     if entry.broken.is_some() || entry.unknown.is_some() {

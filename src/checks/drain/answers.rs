@@ -1,4 +1,4 @@
-//! `webhook-blocks-eviction` where the API server itself said so, when it was asked to try.
+//! Reports `webhook-blocks-eviction` for evictions that the API server rejected in a dry run.
 
 use std::collections::BTreeMap;
 
@@ -13,12 +13,12 @@ use super::{Check, Context};
 
 pub(super) const CHECKS: &[Check] = &[denied_evictions];
 
-/// Evictions that admission refuses: one finding for each refusal.
+/// Reports evictions that admission denied, with one finding per distinct response.
 fn denied_evictions(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut groups: BTreeMap<(u16, &str), Vec<CandidateId>> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
-        // Of the webhooks of operators that are known, more is told elsewhere.
+        // Webhooks of known operators get a more detailed finding in `operators.rs`.
         if let Some(denied) =
             candidate.removal.denied.filter(|_| candidate.removal.moved_by.is_none())
         {
@@ -35,7 +35,7 @@ fn denied_evictions(context: &Context<'_>) -> Vec<Finding> {
                 _ => false,
             })
         });
-        // One that is asked again may let the pod go later.
+        // A 429 is retried, and a later attempt may succeed.
         let refused = match refused {
             Outcomes::Never => continue,
             _ if status == 429 => Outcomes::Sometimes,

@@ -1,4 +1,4 @@
-//! `pod-awaited`: pods that another drainer than kubectl waits for.
+//! Reports `pod-awaited` for pods that a drainer other than kubectl waits for.
 
 use crate::checks::{finding, graded, object};
 use crate::document::codes::Code;
@@ -9,10 +9,10 @@ use super::{Check, Context};
 
 pub(super) const CHECKS: &[Check] = &[awaited];
 
-/// Tells cluster-autoscaler that a pod may go.
+/// Annotation that allows cluster-autoscaler to evict a pod.
 const MOVABLE: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict=true";
 
-/// Pods that are not evicted, though the node is not free before they are gone.
+/// Reports pods that the drainer does not evict, but that block the drain until they exit.
 fn awaited(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let awaited = trace.model.candidates.iter().filter_map(|candidate| {

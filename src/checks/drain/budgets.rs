@@ -1,5 +1,5 @@
-//! `pdb-blocks-drain`, `pdb-status-uncomputable`, `pdb-overlap`, `pdb-stale`,
-//! `eviction-bypasses-budget`.
+//! PodDisruptionBudget checks: `pdb-blocks-drain`, `pdb-status-uncomputable`, `pdb-overlap`,
+//! `pdb-stale` and `eviction-bypasses-budget`.
 
 use std::collections::BTreeMap;
 
@@ -22,8 +22,7 @@ use crate::simulation::trace::{FinalState, Trace};
 
 pub(super) const CHECKS: &[Check] = &[blocking, overlapping, stale, bypassed];
 
-/// The budget's status with every pod under it healthy, and the replicas it would then need to
-/// allow one.
+/// Computes the PDB's best-case status, in which every pod that can become healthy is healthy.
 fn at_best(context: &Context<'_>, index: BudgetId) -> Option<Status> {
     let budget = &context.trace.model.budgets[index];
     let model = &context.trace.model;
@@ -45,22 +44,25 @@ fn at_best(context: &Context<'_>, index: BudgetId) -> Option<Status> {
     disruption::status(context.snapshot, budget.budget, &pods).ok()
 }
 
-/// A ReplicaSet has replaced a pod that is ending already, or wants it no longer. Others replace it
-/// once it is gone.
+/// Returns whether the pod, or its future replacement, can count as healthy.
+///
+/// A ReplicaSet has already replaced a terminating pod, or no longer wants it. Other controllers
+/// replace a pod only once it is gone.
 fn may_be_healthy(pod: &Pod) -> bool {
     replica_set::active(pod)
         || pod.metadata.controller().is_some_and(|owner| owner.kind != "ReplicaSet")
 }
 
-/// Budgets that refuse an eviction for ever.
+/// Reports PDBs that keep rejecting an eviction.
 fn blocking(context: &Context<'_>) -> Vec<Finding> {
-    // A budget that only stands in for one that was not read blocks too: no finding about it is
-    // ever shown, as there is none where no such budget is assumed, but the verdicts must differ.
+    // Include the placeholders for PDBs that could not be read. Their findings are never shown,
+    // because the simulation without placeholders lacks them, but they must make the verdicts
+    // differ.
     let budgets = context.trace.model.budgets.with_ids();
     budgets.filter_map(|(index, entry)| blocking_budget(context, index, entry)).collect()
 }
 
-/// The pods that a budget still keeps on their nodes at the end.
+/// Returns the PDB's pods whose eviction is still rejected in this final state.
 fn refused<'a>(trace: &Trace<'a>, end: &FinalState<'a>, budget: &Budget<'a>) -> Vec<CandidateId> {
     budget.candidates.iter().copied().filter(|pod| is_refused(trace, end, *pod)).collect()
 }
@@ -92,7 +94,7 @@ fn blocking_budget(context: &Context<'_>, index: BudgetId, entry: &Budget<'_>) -
     }
     let never = best.is_some_and(|best| best.allowed() == 0);
     let late = refused.iter().all(|candidate| trace.timed_out(end, *candidate));
-    // Where this drain took no pod from under it, no replacement is to blame.
+    // If the drain evicted none of the PDB's pods, a replacement cannot be the cause.
     let untouched = entry.first.allowed == 0
         && entry.candidates.iter().all(|candidate| end.fates[*candidate] == PodFate::Here);
     let word = if late && context.by.is_kubectl() {
@@ -167,14 +169,14 @@ fn refusal_consequence(context: &Context<'_>, node: &str, pods: &[String]) -> St
     )
 }
 
-/// Whether a replacement under the budget has come so far.
+/// Returns whether the progress of any replacement covered by the PDB matches `is`.
 fn has_replacement(end: &State<'_>, budget: &Budget<'_>, is: fn(Progress) -> bool) -> bool {
     end.replacements.iter().any(|replacement| {
         budget.controllers.contains(&replacement.controller) && is(replacement.progress)
     })
 }
 
-/// Why replacements under the budget do not become Ready.
+/// Lists the reasons why the PDB does not regain healthy pods.
 fn why_not_refilled(context: &Context<'_>, end: &State<'_>, index: BudgetId) -> Vec<String> {
     let trace = context.trace;
     let entry = &trace.model.budgets[index];
@@ -221,9 +223,11 @@ fn why_not_refilled(context: &Context<'_>, end: &State<'_>, index: BudgetId) -> 
     why
 }
 
-/// Lets the budget allow the refused pods for the time of the drain: one at a time where each is
-/// replaced and the replacement becomes Ready, else all of them. A whole number that must stay
-/// needs no scale, and counts what is Ready.
+/// Advises relaxing the PDB for the duration of the drain.
+///
+/// One disruption is enough if every blocked pod gets a Ready replacement. Otherwise the PDB must
+/// allow all of them. The patch uses an integer `minAvailable`, which counts Ready pods and does
+/// not depend on the workload's scale.
 fn allowed(
     context: &Context<'_>,
     index: BudgetId,
@@ -262,7 +266,8 @@ fn allowed(
     ))
 }
 
-/// What makes the budget allow one.
+/// Chooses the remedy for a blocking PDB. `never` means that the PDB allows no eviction even when
+/// all of its pods are healthy.
 fn remedy(
     context: &Context<'_>,
     index: BudgetId,
@@ -280,11 +285,11 @@ fn remedy(
         .find_map(|candidate| trace.model.candidates[*candidate].workload)
         .map(|workload| &trace.model.workloads[workload]);
     let held = first_refused(context, refused);
-    // No replica more, and no eviction that is allowed, ends a pod without its kubelet.
+    // A pod cannot terminate without its kubelet, so neither scaling up nor relaxing the PDB helps.
     if let Some(node) = held.node().filter(|_| !context.snapshot.node_answers(held)) {
         return context.machine_gone(node);
     }
-    // What an operator can do for it does not help against the node before.
+    // An operator's own remedy does not help if draining an earlier node used up the PDB.
     let one_at_a_time = !never && trace.model.nodes.len() > 1;
     let guard = operators_of::of_budget(context.snapshot, budget)
         .filter(|guard| guard.written_back() && !one_at_a_time);
@@ -296,7 +301,7 @@ fn remedy(
     let mut controllers = entry.controllers.iter().map(|index| &trace.model.controllers[*index]);
     let unready = controllers.find_map(|controller| controller.never_ready.as_ref());
     let scale_to = workload.and_then(|workload| Some((&workload.key, workload.wanted? + 1)));
-    // More replicas help where a fixed number must remain, and never against a share of them.
+    // Scaling up is only advised for an integer `minAvailable`, since a percentage grows with it.
     let fixed = budget.spec.max_unavailable.is_none()
         && matches!(budget.spec.min_available, Some(IntOrPercent::Int(_)));
     let cordoned = trace
@@ -329,7 +334,7 @@ fn remedy(
                 .command(cordoned.map(|node| context.kubectl.line(["uncordon", node])))
         }
         _ if one_at_a_time => context.one_node_at_a_time(),
-        // Each that is let go is one Ready pod less.
+        // Relaxing the PDB would lose one Ready pod per eviction, so repair the cause instead.
         _ if let Some(why) = unready => context.repair(why),
         _ if entry.others.iter().all(|pod| pod.healthy) => allowed(context, index, end, refused),
         _ => others_ready(entry, workload)
@@ -337,8 +342,10 @@ fn remedy(
     }
 }
 
-/// For a budget that other pods have used up. No further replica stands in for those of a
-/// StatefulSet, so their repair comes before any way out.
+/// Advises getting the PDB's other pods Ready when they have used up its disruptions.
+///
+/// An extra replica cannot substitute for a StatefulSet's pod, so that repair takes precedence over
+/// other fixes.
 fn others_ready(budget: &Budget<'_>, workload: Option<&Workload<'_>>) -> Remedy {
     if workload.is_none_or(|workload| workload.key.kind != "StatefulSet") {
         return Remedy::new("get the other pods of this PDB Ready, then check again");
@@ -346,17 +353,16 @@ fn others_ready(budget: &Budget<'_>, workload: Option<&Workload<'_>>) -> Remedy 
     Remedy::first(format!("get {} Ready", listed(&unready(budget))))
 }
 
-/// The names of a budget's pods on other nodes that are not Ready.
+/// Returns the names of the PDB's unready pods on other nodes.
 fn unready(budget: &Budget<'_>) -> Vec<String> {
     budget.others.iter().filter(|pod| !pod.healthy).map(|pod| pod.name.to_owned()).collect()
 }
 
-/// The first of the pods that are refused.
 fn first_refused<'a>(context: &Context<'a>, refused: &[CandidateId]) -> &'a Pod {
     context.trace.model.candidates[refused[0]].pod
 }
 
-/// Whether some node that stays takes one more pod of what the budget guards.
+/// Returns whether a remaining node can fit one more pod of a workload that the PDB covers.
 fn room_for_one_more(context: &Context<'_>, entry: &Budget<'_>) -> bool {
     let model = &context.trace.model;
     entry.candidates.iter().filter_map(|pod| model.controller_of(*pod)?.template).any(|template| {
@@ -366,7 +372,7 @@ fn room_for_one_more(context: &Context<'_>, entry: &Budget<'_>) -> bool {
     })
 }
 
-/// Pods under more than one budget: the eviction ends with an error.
+/// Reports pods selected by more than one PDB, whose eviction fails with an error.
 fn overlapping(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     if trace.model.flags.disable_eviction {
@@ -412,7 +418,7 @@ fn overlapping(context: &Context<'_>) -> Vec<Finding> {
     found
 }
 
-/// Budgets whose status lags behind their spec.
+/// Reports PDBs whose status lags behind their spec.
 fn stale(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     trace
@@ -424,7 +430,7 @@ fn stale(context: &Context<'_>) -> Vec<Finding> {
         .collect()
 }
 
-/// Budgets that `--disable-eviction` goes past.
+/// Reports PDBs that `--disable-eviction` would violate.
 fn bypassed(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     if !trace.model.flags.disable_eviction {

@@ -1,5 +1,4 @@
-//! Why a workload loses pods: one function for each code, in the order in which they carry the
-//! severity of its loss.
+//! The causes of a workload's loss of pods, with one function per finding code.
 
 use crate::catalog::operators::of_object;
 use crate::checks::listed;
@@ -20,7 +19,8 @@ use super::remaining::{left_as, left_ready, left_with};
 use super::replacements::{collision, not_created, not_running, pending_replacement};
 use super::{Context, operators, preemption};
 
-/// The codes that apply to a workload.
+/// Returns the issues that apply to a workload. The order matters: the first one carries the
+/// severity of the workload's loss.
 pub(super) fn applying(
     context: &Context<'_>,
     index: WorkloadId,
@@ -52,7 +52,8 @@ pub(super) fn applying(
     all.into_iter().flatten().collect()
 }
 
-/// In how many outcomes a replacement of a workload ends so; `None` where none does.
+/// Returns how often a replacement of the workload satisfies `so` in a final state, or `None` if it
+/// never does.
 fn ending<'a>(
     trace: &Trace<'a>,
     workload: WorkloadId,
@@ -68,8 +69,8 @@ fn happens(outcomes: Outcomes) -> Option<Outcomes> {
     (outcomes != Outcomes::Never).then_some(outcomes)
 }
 
-/// Whether a replacement does not run where it is: by an obstacle of its node, or else by a host
-/// port that is taken there.
+/// Returns whether a scheduled replacement fails to run: because of an obstacle on its node if
+/// `by_obstacle` is set, and because of a host port conflict otherwise.
 fn crashes(trace: &Trace<'_>, replacement: &Replacement, by_obstacle: bool) -> bool {
     match replacement.progress {
         Progress::Placed { crashes: true, node } => {
@@ -80,14 +81,14 @@ fn crashes(trace: &Trace<'_>, replacement: &Replacement, by_obstacle: bool) -> b
     }
 }
 
-/// The command that shows the pods of a workload's namespace.
+/// Builds the command that lists the pods in the workload's namespace.
 fn see_pods(context: &Context<'_>, key: &WorkloadKey) -> String {
     context.kubectl.line(["get", "pods", "-n", &key.namespace, "-o", "wide"])
 }
 
 const UNPIN: &str = "remove spec.nodeName from its template";
 
-/// A replacement that may come back to the drained node.
+/// Describes a replacement that may start on the drained node again.
 fn returning(
     context: &Context<'_>,
     index: WorkloadId,
@@ -129,7 +130,7 @@ fn returning(
     }
 }
 
-/// A replacement that waits behind a scheduling gate.
+/// Describes a replacement that is held by a scheduling gate.
 fn gated(
     context: &Context<'_>,
     index: WorkloadId,
@@ -163,7 +164,7 @@ fn gated(
     }
 }
 
-/// Leases that a pod of the workload holds, and no other replica can take over.
+/// Detects Leases held by the workload that no other replica can take over.
 fn without_standby(
     context: &Context<'_>,
     index: WorkloadId,
@@ -200,7 +201,7 @@ fn without_standby(
     })
 }
 
-/// A moment at which no pod of the workload is Ready.
+/// Detects whether the workload may have no Ready pod at some point during the drain.
 fn without_ready_pod(
     context: &Context<'_>,
     index: WorkloadId,
@@ -232,7 +233,7 @@ fn without_ready_pod(
     })
 }
 
-/// Whether it is known that the pods of a workload are made again.
+/// Returns whether the workload's pods are known to be recreated.
 fn comes_back(trace: &Trace<'_>, workload: WorkloadId) -> bool {
     let mut its = trace.model.controllers_of(workload).peekable();
     its.peek().is_some() && its.all(|controller| !controller.unknown)
@@ -249,7 +250,7 @@ fn why_none_left(trace: &Trace<'_>, workload: WorkloadId) -> &'static str {
     }
 }
 
-/// A replacement that is made by a template that no pod has run.
+/// Detects a replacement that is created from a template that has never produced a Ready pod.
 fn by_untried_template(
     context: &Context<'_>,
     index: WorkloadId,
@@ -288,7 +289,8 @@ fn by_untried_template(
     })
 }
 
-/// Replacements that do not become Ready, as no other pod of the workload is, or for a known reason.
+/// Detects replacements that will not become Ready, either for a known reason or because no current
+/// pod of the workload is Ready.
 fn never_ready(context: &Context<'_>, index: WorkloadId, entry: &Workload<'_>) -> Option<Applies> {
     let model = &context.trace.model;
     let unready = model.controllers.ids_where(|it| it.workload == index && !it.becomes_ready);
@@ -298,7 +300,7 @@ fn never_ready(context: &Context<'_>, index: WorkloadId, entry: &Workload<'_>) -
     Some(Applies {
         code: Code::ReplicaNeverReady,
         outcomes: Outcomes::Always,
-        // Who was Ready and is not again is lost until somebody acts.
+        // With a known cause, a pod that was Ready stays down until someone intervenes.
         own: if why.is_some() { Severity::AtRisk } else { Severity::Info },
         message: match why {
             Some(why) => {

@@ -1,4 +1,4 @@
-//! How a drain ends, and why.
+//! Determines the overall outcome of a drain and the reason for it.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ use crate::simulation::trace::{FinalState, Outcomes, Trace};
 
 use super::pods::pod_name;
 
-/// Findings that say why a drain does not finish.
+/// Finding codes that explain why a drain does not finish.
 pub const CAUSES: &[Code] = &[
     Code::PodAwaited,
     Code::DrainRefused,
@@ -26,8 +26,8 @@ pub const CAUSES: &[Code] = &[
     Code::WebhookBlocksEviction,
 ];
 
-/// Where the drain finishes on no path, but each time for another reason, all of these are as bad
-/// as that.
+/// Raises the at-risk causes to unsafe if the drain never finishes, but no single cause blocks it
+/// in every final state.
 pub(super) fn blame_for_the_drain(trace: &Trace<'_>, findings: &mut [Finding]) {
     let causes = || findings.iter().filter(|finding| CAUSES.contains(&finding.code));
     if trace.final_states.iter().any(FinalState::finishes)
@@ -81,7 +81,7 @@ pub(super) fn drain_result(traces: &[Trace<'_>], findings: &[Finding]) -> DrainR
     DrainResult { outcome, certainty, why, per_node }
 }
 
-/// Why a drain does not end: that of a node, or of all.
+/// Returns the message of the first finding that blocks the drain of `node`, or of any node.
 fn cause(findings: &[Finding], node: Option<&str>) -> Option<String> {
     findings
         .iter()
@@ -94,7 +94,7 @@ fn cause(findings: &[Finding], node: Option<&str>) -> Option<String> {
         .map(|finding| finding.message.clone())
 }
 
-/// The worst outcome of a drain of all nodes, and in how many outcomes it is the outcome.
+/// Returns the worst outcome across all nodes, and how often it occurs.
 fn overall(trace: &Trace<'_>) -> (DrainOutcome, Outcomes) {
     let of =
         |end: &FinalState<'_>| end.ended.iter().copied().max().unwrap_or(DrainOutcome::Finishes);
@@ -102,7 +102,7 @@ fn overall(trace: &Trace<'_>) -> (DrainOutcome, Outcomes) {
     (worst, trace.outcomes(|end| of(end) == worst))
 }
 
-/// Whether a pod goes only after its operator has made room.
+/// Returns whether an eviction has to wait for an operator to unblock it.
 fn waits_for_operators(traces: &[Trace<'_>], turn: Option<usize>) -> bool {
     traces.iter().any(|trace| {
         let mut pods = trace.final_states.iter().flat_map(|end| &end.unblocked_by_operator);
@@ -110,7 +110,7 @@ fn waits_for_operators(traces: &[Trace<'_>], turn: Option<usize>) -> bool {
     })
 }
 
-/// The outcome on which all ways to take the unknown agree.
+/// Returns the outcome shared by all assumptions about unknown data, or `Unknown` if they disagree.
 fn agreed(all: &[(DrainOutcome, Outcomes)]) -> (DrainOutcome, Certainty) {
     let outcomes: BTreeSet<DrainOutcome> = all.iter().map(|(outcome, _)| *outcome).collect();
     match outcomes.iter().next() {
@@ -126,7 +126,7 @@ fn agreed(all: &[(DrainOutcome, Outcomes)]) -> (DrainOutcome, Certainty) {
     }
 }
 
-/// Pods that may take longer than so many seconds to end are named.
+/// Grace period, in seconds, above which the summary names the slowest pod.
 const LONG: u64 = 600;
 
 fn finishing(trace: &Trace<'_>) -> String {
@@ -146,7 +146,7 @@ fn finishing(trace: &Trace<'_>) -> String {
     }
 }
 
-/// How many pods go, and in how many rounds.
+/// Describes how many pods are removed, and in how many rounds.
 fn moved(trace: &Trace<'_>, removed: usize) -> String {
     let rounds = trace
         .final_states

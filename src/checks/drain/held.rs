@@ -1,4 +1,4 @@
-//! Pods that stay Terminating, and what holds them.
+//! Checks for pods that stay Terminating, and for what blocks their deletion.
 
 use std::collections::BTreeMap;
 
@@ -18,7 +18,7 @@ use super::{Check, Context};
 
 pub(super) const CHECKS: &[Check] = &[held];
 
-/// `finalizer-holds-pod`, `node-not-responding`, `stuck-terminating`.
+/// Reports `finalizer-holds-pod`, `node-not-responding` and `stuck-terminating`.
 fn held(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut found: Vec<Finding> = Vec::new();
@@ -46,7 +46,7 @@ fn stays_terminating<'a>(trace: &Trace<'a>, end: &FinalState<'a>, index: Candida
     matches!(end.fates[index], PodFate::Terminating(_)) && trace.stuck(end, index)
 }
 
-/// A pod that something holds, on some path or on all.
+/// Builds the finding for a pod that stays Terminating in at least one final state.
 fn held_pod(
     context: &Context<'_>,
     index: CandidateId,
@@ -90,8 +90,10 @@ fn held_pod(
     Some(item)
 }
 
-/// Why a pod is held, and what helps. While the webhooks `down` have no endpoint, the pod cannot be
-/// updated; while the webhooks `deleting` have none, its end cannot be reported.
+/// Returns the code, explanation and remedy for a deletion blocker.
+///
+/// `down` holds the unavailable webhooks that block updates of the pod. `deleting` holds those that
+/// keep the kubelet from reporting its termination.
 fn why_held(
     context: &Context<'_>,
     blocker: &DeletionBlocker,
@@ -185,7 +187,7 @@ fn why_held(
     })
 }
 
-/// A node whose kubelet does not answer, with the names of pods that it should stop.
+/// Builds the finding for a node whose unresponsive kubelet cannot stop `pods`.
 fn silent_node(context: &Context<'_>, turn: usize, pods: &[String]) -> Finding {
     let node = context.trace.model.node_name(turn);
     finding(
@@ -213,7 +215,7 @@ fn silent_node(context: &Context<'_>, turn: usize, pods: &[String]) -> Finding {
     .fix(context.machine_gone(node))
 }
 
-/// A finalizer that is removed late, as the removal is refused for a while.
+/// Reports a finalizer whose removal is delayed by a temporary webhook outage.
 fn released_late(
     context: &Context<'_>,
     index: CandidateId,

@@ -1,4 +1,4 @@
-//! The command of `--one-by-one`, and what any drain has to be followed by before the next one.
+//! Builds the `--one-by-one` command line, and the wait commands that must run between two drains.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,12 +12,13 @@ use crate::gpustack::models;
 use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
 use crate::simulation::before::Before;
 
-/// How long is waited for what moved: loading a model can take long.
+/// Timeout of the wait commands. It is generous because loading a model can take a long time.
 const LONGEST: &str = "--timeout=30m";
 
-/// A drain and an uncordon of each node in turn. Before the next one it waits for the workloads
-/// that the drain took pods from: until they are whole again, the next drain would take more of
-/// them than was predicted.
+/// Builds a command line that drains and uncordons each node in turn.
+///
+/// Between nodes it waits for the affected workloads to recover. Otherwise the next drain would
+/// take down more of their pods than predicted.
 pub fn command(
     kubectl: &Kubectl,
     nodes: &[String],
@@ -39,16 +40,17 @@ pub fn command(
     commands.join(" && ")
 }
 
-/// What went from a namespace and comes back.
+/// The objects to wait for in one namespace.
 #[derive(Default)]
 struct Moved {
-    /// Workloads of which kubectl follows the rollout.
+    /// Workloads that `kubectl rollout status` supports.
     workloads: BTreeSet<WorkloadKey>,
-    /// Pods that are made again under their names.
+    /// Pods that are recreated under the same name.
     pods: BTreeSet<String>,
 }
 
-/// Commands that wait until what is evicted is Ready again, once these nodes of the cluster are drained.
+/// Builds the commands that wait for the evicted pods to be Ready again after the nodes in
+/// `drained` have been drained.
 pub fn waits<'r>(
     kubectl: &Kubectl,
     drained: &[String],
@@ -58,7 +60,7 @@ pub fn waits<'r>(
 ) -> Vec<String> {
     let snapshot = cluster.snapshot();
     let mut moved: BTreeMap<&str, Moved> = BTreeMap::new();
-    // A model that the drain leaves alone ends with the reboot, and comes back under its name.
+    // A model pod that the drain skips is stopped by the reboot, and returns under the same name.
     let ends = |row: &&EvictionRow| {
         row.action.goes() || row.action == Action::Keep && served(row, snapshot)
     };
@@ -78,8 +80,8 @@ pub fn waits<'r>(
             let until =
                 match (left_of(losses, &workload), ready_of_some(cluster, drained, &workload)) {
                     (Some(0), _) | (None, Some(0)) => continue,
-                    // How many of them come back may depend on where they land: the field is there
-                    // while one is Ready.
+                    // The number that recover may depend on scheduling, so wait only for the field
+                    // to exist, which means that at least one is Ready.
                     (Some(_), _) => READY.to_owned(),
                     (None, Some(ready)) => format!("{READY}={ready}"),
                     (None, None) => {
@@ -93,7 +95,7 @@ pub fn waits<'r>(
             commands.push(wait(["rollout", "status"], &workloads));
         }
         if !pods.is_empty() {
-            // Of several that are not there yet kubectl waits for none.
+            // Use one command per pod: given several that do not exist yet, kubectl waits for none.
             commands.extend(pods.chunks(1).map(|pod| wait(["wait", "--for=create"], pod)));
             commands.push(wait(["wait", "--for=condition=Ready"], &pods));
         }
@@ -101,7 +103,7 @@ pub fn waits<'r>(
     commands
 }
 
-/// A command that waits for objects of a namespace.
+/// Builds a command that waits for objects in one namespace.
 fn wait(kubectl: &Kubectl, namespace: &str, words: [&str; 2], objects: &[String]) -> String {
     let words = words.into_iter().chain(objects.iter().map(String::as_str));
     kubectl.line(words.chain(["-n", namespace, LONGEST]))
@@ -111,7 +113,7 @@ fn served(row: &EvictionRow, snapshot: &Snapshot) -> bool {
     row.pod_in(snapshot).is_some_and(|pod| models::of(pod).is_some())
 }
 
-/// The pod as kubectl takes it, where another one of its name takes its place.
+/// Returns `pod/NAME` if the pod is recreated under the same name.
 fn same_name(row: &EvictionRow, snapshot: &Snapshot) -> Option<String> {
     let name = row.first_name();
     let pod = snapshot.pods.find(&row.namespace, name)?;
@@ -125,7 +127,7 @@ fn same_name(row: &EvictionRow, snapshot: &Snapshot) -> Option<String> {
     (of_set || returns).then(|| format!("pod/{name}"))
 }
 
-/// The pod's workload, if `kubectl rollout status` can wait for it.
+/// Returns the pod's workload if `kubectl rollout status` can wait for it.
 fn workload(row: &EvictionRow, snapshot: &Snapshot) -> Option<WorkloadKey> {
     let owner = row.owner.as_ref()?;
     let (kind, name) = match owner.kind.as_str() {
@@ -133,7 +135,7 @@ fn workload(row: &EvictionRow, snapshot: &Snapshot) -> Option<WorkloadKey> {
             let deployment = match snapshot.replica_sets.find(&row.namespace, &owner.name) {
                 Some(controller) => controller.metadata.controller()?.name.clone(),
                 None => {
-                    // A replacement that moves again is named after the first pod.
+                    // A replacement that is evicted again is looked up by the original pod's name.
                     let pod = snapshot.pods.find(&row.namespace, row.first_name())?;
                     let hash = pod.metadata.labels.get("pod-template-hash")?;
                     owner.name.strip_suffix(hash.as_str())?.strip_suffix('-')?.to_owned()
@@ -151,17 +153,17 @@ fn workload(row: &EvictionRow, snapshot: &Snapshot) -> Option<WorkloadKey> {
     Some(WorkloadKey { kind: kind.to_owned(), namespace: row.namespace.clone(), name })
 }
 
-/// How many replicas of a workload are Ready after the uncordon, where others never are again.
+/// Returns how many replicas are Ready after the uncordon, if some never recover.
 fn left_of(losses: &[WorkloadLoss], workload: &WorkloadKey) -> Option<i64> {
     let loss = losses.iter().find(|loss| loss.of(workload))?;
     (loss.after_uncordon.most < loss.before).then_some(loss.after_uncordon.most)
 }
 
-/// How many replicas will be Ready of a workload whose rollout kubectl may never see finish: some pod
-/// is not Ready, or the rollout is paused.
+/// Returns the Ready count to wait for if `kubectl rollout status` may never finish, because a pod
+/// is not Ready or the rollout is paused.
 fn ready_of_some(cluster: &Before<'_>, drained: &[String], workload: &WorkloadKey) -> Option<i64> {
     let (snapshot, WorkloadKey { kind, namespace, name }) = (cluster.snapshot(), workload);
-    // The status is of the time of reading, and steps before may have made others Ready.
+    // Count pods, since the status dates from the snapshot and earlier steps may have changed it.
     let made = cluster.of_workload(workload);
     let pods =
         Vec::from_iter(made.iter().flat_map(|made| &made.pods).map(|it| cluster.pod(it.index)));
@@ -184,8 +186,9 @@ fn ready_of_some(cluster: &Before<'_>, drained: &[String], workload: &WorkloadKe
     (stalls || status.replicas > 0 && ready < desired).then_some(ready.min(desired))
 }
 
-/// Whether a pod is evicted, and another one of its template is Ready. The next drain is predicted
-/// with a Ready replacement then, and so has to wait for that.
+/// Returns whether the pod is on a drained node and has a Ready sibling with the same template.
+///
+/// The prediction for the next drain then assumes a Ready replacement, so it must be waited for.
 fn recovers(pod: &Pod, drained: &[String], siblings: &[&Pod]) -> bool {
     pod.node().is_some_and(|node| drained.iter().any(|name| name == node))
         && siblings.iter().any(|other| other.ready() && workloads::same_template(pod, other))

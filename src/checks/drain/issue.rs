@@ -4,11 +4,11 @@ use crate::document::codes::Code;
 use crate::document::finding::{Remedy, Severity};
 use crate::simulation::trace::Outcomes;
 
-/// One code that applies to a workload, before it is known which carries the severity.
+/// An issue found in a workload, before it is decided which issue carries the loss's severity.
 pub(super) struct Applies {
     pub(super) code: Code,
     pub(super) outcomes: Outcomes,
-    /// Severity of its own, whatever the workload loses.
+    /// Minimum severity of this issue, regardless of how many pods the workload loses.
     pub(super) own: Severity,
     pub(super) message: String,
     pub(super) evidence: Vec<String>,

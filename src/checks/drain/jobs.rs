@@ -1,4 +1,4 @@
-//! `job-interrupted`: Jobs that lose pods.
+//! Reports `job-interrupted` for Jobs that lose pods.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ use super::{Check, Context};
 
 pub(super) const CHECKS: &[Check] = &[jobs];
 
-/// `job-interrupted`: one finding per Job.
+/// Groups the evicted pods by Job, and reports one finding per Job.
 fn jobs(context: &Context<'_>) -> Vec<Finding> {
     let model = &context.trace.model;
     let mut groups: BTreeMap<ControllerId, Vec<CandidateId>> = BTreeMap::new();
@@ -35,7 +35,7 @@ fn jobs(context: &Context<'_>) -> Vec<Finding> {
     interrupted.collect()
 }
 
-/// A Job that loses these pods.
+/// Builds the finding for a Job that loses `pods`.
 fn interrupted(
     context: &Context<'_>,
     controller: &Controller<'_>,
@@ -90,8 +90,8 @@ fn interrupted(
     )
 }
 
-/// In how many outcomes a Job fails by the loss of these pods, or gives up the index of one, if that
-/// is judged so.
+/// Returns how often losing `pods` fails the Job or one of its indexes, when the losses are counted
+/// according to `judgement`.
 fn fails(trace: &Trace<'_>, job: &Job, pods: &[CandidateId], judgement: Judgement) -> Outcomes {
     trace.outcomes(|end| {
         let lost = || pods.iter().filter(|pod| !end.fates[**pod].stands());
@@ -101,7 +101,7 @@ fn fails(trace: &Trace<'_>, job: &Job, pods: &[CandidateId], judgement: Judgemen
     })
 }
 
-/// What becomes of a Job that loses pods with these names, and of its work.
+/// Returns the message and the consequence for a Job that loses the pods in `names`.
 fn told(
     job: &Job,
     names: &str,
@@ -144,7 +144,7 @@ fn told(
     }
 }
 
-/// What decides over the failures of a Job.
+/// Describes the Job's retry limits, failure policy and failures so far.
 fn evidence(job: &Job) -> String {
     let spec = &job.spec;
     let mut parts = Vec::new();

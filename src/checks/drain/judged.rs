@@ -1,4 +1,5 @@
-//! `webhook-blocks-eviction` of a webhook that answers, and is there to refuse some evictions.
+//! Reports `webhook-blocks-eviction` for running webhooks whose purpose is to reject some
+//! evictions.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +12,7 @@ use super::{Check, Context};
 
 pub(super) const CHECKS: &[Check] = &[judged_evictions];
 
-/// Webhooks that are there to judge evictions, and answer: they may refuse.
+/// Reports available webhooks that intercept evictions and may reject them.
 fn judged_evictions(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut groups: BTreeMap<WebhookId, Vec<CandidateId>> = BTreeMap::new();

@@ -1,5 +1,6 @@
-//! Leaders on the drained nodes: `leader-moves`; [`crate::checks::drain::workloads`] raises
-//! `leader-without-standby`.
+//! Finds leader-election Leases held on the drained nodes, and reports `leader-moves`.
+//!
+//! [`crate::checks::drain::workloads`] reports `leader-without-standby`.
 
 use std::collections::BTreeSet;
 
@@ -16,14 +17,14 @@ use crate::simulation::ids::{CandidateId, WorkloadId};
 
 pub(super) const CHECKS: &[Check] = &[moving];
 
-/// A leader on a drained node.
+/// A Lease holder on a drained node.
 #[derive(Clone, Debug)]
 pub struct Leader {
-    /// The row of the document.
+    /// The leader's row in the output document.
     pub row: LeaderRow,
-    /// A candidate that leads, or may lead, and goes.
+    /// An evicted pod that holds, or may hold, the Lease.
     pub candidate: CandidateId,
-    /// Whether the drain certainly ends it.
+    /// Whether the drain is certain to stop the leader.
     pub certainty: Certainty,
 }
 
@@ -35,14 +36,14 @@ struct Rule {
     component: Option<WorkloadKey>,
 }
 
-/// The leaders that the drain ends.
+/// Returns the leaders that the drain may stop.
 pub fn leaders(context: &Context<'_>) -> Vec<Leader> {
     let model = &context.trace.model;
     let pods = model.candidates.iter().map(|candidate| candidate.pod);
     model.before.leases_of(pods).filter_map(|lease| leader(context, lease)).collect()
 }
 
-/// Who holds a lease, if the drain ends it.
+/// Returns the Lease's holder if the drain may stop it.
 fn leader<'a>(context: &Context<'a>, lease: &'a Lease) -> Option<Leader> {
     let trace = context.trace;
     let rule = rule(context, lease);
@@ -51,8 +52,8 @@ fn leader<'a>(context: &Context<'a>, lease: &'a Lease) -> Option<Leader> {
     let indices: Vec<Option<CandidateId>> =
         holders.iter().map(|pod| trace.model.candidate_of(pod).filter(removed)).collect();
     let first = indices.iter().flatten().copied().find(|index| context.leaves(*index))?;
-    // A node's name does not tell which of its pods leads: the lease moves for certain where all of
-    // them go.
+    // A holder identified by node name may be any of several pods. The Lease is only certain to
+    // move if all of them are evicted.
     let moves = trace
         .outcomes(|end| indices.iter().all(|index| index.is_some_and(|index| left(end, index))));
     let seconds = |value: i64| u32::try_from(value.max(0)).unwrap_or(u32::MAX);
@@ -75,8 +76,10 @@ fn leader<'a>(context: &Context<'a>, lease: &'a Lease) -> Option<Leader> {
     })
 }
 
-/// The pods of which one holds a lease. Without a component of its own it counts where its holder
-/// is a pod of the same namespace, so that of a node never does.
+/// Returns the pods that may hold the Lease.
+///
+/// A Lease that belongs to no known component counts only if its holder is a pod in the same
+/// namespace. This excludes node heartbeat Leases.
 fn holders<'a>(context: &Context<'a>, lease: &'a Lease, rule: &Rule) -> Vec<&'a Pod> {
     let here = |pod: &Pod| pod.metadata.namespace == lease.metadata.namespace;
     let mut candidates = context.trace.model.candidates.iter();
@@ -95,7 +98,7 @@ fn holders<'a>(context: &Context<'a>, lease: &'a Lease, rule: &Rule) -> Vec<&'a 
     }
 }
 
-/// Whether a pod may take part in the election for a lease.
+/// Returns whether the pod may take part in the Lease's election.
 fn takes_part(context: &Context<'_>, lease: &Lease, rule: &Rule, pod: &Pod) -> bool {
     match &rule.component {
         Some(key) => workloads::key(context.snapshot, pod).as_ref() == Some(key),
@@ -103,7 +106,7 @@ fn takes_part(context: &Context<'_>, lease: &Lease, rule: &Rule, pod: &Pod) -> b
     }
 }
 
-/// The names of the running pods of a workload that stay.
+/// Returns the names of the workload's running pods that are not evicted.
 fn successors(context: &Context<'_>, workload: WorkloadId) -> Vec<String> {
     let model = &context.trace.model;
     let kept = model.candidates.with_ids().filter(|(index, candidate)| {
@@ -123,8 +126,8 @@ fn names<'a>(pods: impl Iterator<Item = &'a Pod>) -> String {
     pods.map(|pod| pod.metadata.name.as_str()).collect::<Vec<_>>().join(" or ")
 }
 
-/// How the lease's election works: by the catalogue, else the client library's defaults without a
-/// release.
+/// Returns the election parameters from the catalog. Falls back to the client library's defaults,
+/// under which the Lease is not released on exit.
 fn rule(context: &Context<'_>, lease: &Lease) -> Rule {
     let known = context.install.and_then(|install| {
         install
@@ -160,7 +163,7 @@ fn rule(context: &Context<'_>, lease: &Lease) -> Rule {
     }
 }
 
-/// Leaders that move to a running standby.
+/// Reports Leases that move to a running standby.
 fn moving(context: &Context<'_>) -> Vec<Finding> {
     leaders(context)
         .into_iter()

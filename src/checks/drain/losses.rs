@@ -1,4 +1,4 @@
-//! What the drain leaves of the workloads and of the room on the nodes, in numbers.
+//! Computes the document's figures: Ready pods per workload and resource usage per node.
 
 use crate::checks::count;
 use crate::document::preflight::{NodeLoad, Span, WorkloadLoss};
@@ -11,13 +11,13 @@ use crate::simulation::trace::{FinalState, Trace};
 
 use super::remaining::{left, left_ready, untouched};
 
-/// A larger cluster makes no picture.
+/// Maximum number of nodes for which node loads are reported.
 const PICTURED: usize = 100;
 
-/// The resources that mostly run short.
+/// The resources that most often run out.
 const RESOURCES: [&str; 2] = ["cpu", "memory"];
 
-/// The workloads that lose Ready pods, for a while or for longer: first those that have none left.
+/// Returns the workloads that lose Ready pods, temporarily or not, sorted by fewest pods left.
 pub fn workloads(trace: &Trace<'_>) -> Vec<WorkloadLoss> {
     let model = &trace.model;
     let mut found = Vec::new();
@@ -42,7 +42,7 @@ pub fn workloads(trace: &Trace<'_>) -> Vec<WorkloadLoss> {
             .min()
             .unwrap_or(0);
         let wanted = entry.wanted.unwrap_or(entry.ready_before);
-        // Of one that lacks replicas already, the next one may cost a quorum.
+        // A workload that is already short of replicas may lose its quorum with the next one.
         let few = entry.ready_before < wanted && 2 * lowest <= wanted;
         if lowest > 0 && after.least >= entry.ready_before && !few {
             continue;
@@ -83,13 +83,13 @@ fn waits_for_kueue(trace: &Trace<'_>, workload: WorkloadId) -> bool {
         && foreign_gate(trace, workload).is_none()
 }
 
-/// How many pods of a workload are Ready once the drained nodes are uncordoned.
+/// Returns the range of the workload's Ready pods after the drained nodes are uncordoned.
 pub(super) fn after_uncordon(trace: &Trace<'_>, workload: WorkloadId) -> Span {
     let ends = trace.final_states.iter();
     Span::of(ends.flat_map(|end| ready_after_uncordon(trace, end, workload)))
 }
 
-/// The least and the most, for each way in which they may come back.
+/// Returns a lower and an upper bound of Ready pods for each possible result of the uncordon.
 fn ready_after_uncordon(trace: &Trace<'_>, end: &FinalState<'_>, workload: WorkloadId) -> Vec<i64> {
     let entry = &trace.model.workloads[workload];
     if left(trace, end, workload, true) >= entry.ready_before {
@@ -110,7 +110,7 @@ fn ready_after_uncordon(trace: &Trace<'_>, end: &FinalState<'_>, workload: Workl
     ready
 }
 
-/// How many pods that the drain had replaced find no node.
+/// Returns how many replacements of evicted pods cannot be scheduled.
 pub fn pending_pods(trace: &Trace<'_>) -> Span {
     let pending = trace.final_states.iter().map(|end| {
         let waits = end
@@ -126,7 +126,7 @@ fn percent((used, all): (i64, i64)) -> i64 {
     if all > 0 { used.saturating_mul(100) / all } else { 0 }
 }
 
-/// How much of a resource all nodes together have given away.
+/// Returns the percentage of a resource that is requested across all nodes.
 fn fullness(placement: &Placement<'_>, resource: &str) -> i64 {
     let usages = placement.nodes().map(|node| node.usage(resource));
     percent(usages.fold((0, 0), |sum: (i64, i64), (used, all)| {
@@ -134,13 +134,12 @@ fn fullness(placement: &Placement<'_>, resource: &str) -> i64 {
     }))
 }
 
-/// How full each node is before and after the drain, by the resource that is shortest in the whole
-/// cluster.
+/// Returns each node's usage of the cluster's scarcest resource, before and after the drain.
 pub fn node_loads(trace: &Trace<'_>) -> Vec<NodeLoad> {
     let (before, Some(end)) = (&trace.model.placement, trace.final_states.first()) else {
         return Vec::new();
     };
-    // Where nothing goes the other pods are not read.
+    // If nothing is evicted, the pods on other nodes were not read.
     if before.size() > PICTURED || !trace.model.removes_anything() || before.pods_known().is_err() {
         return Vec::new();
     }
@@ -159,7 +158,7 @@ pub fn node_loads(trace: &Trace<'_>) -> Vec<NodeLoad> {
         .collect()
 }
 
-/// A gate of a workload's template that is not Kueue's.
+/// Returns a scheduling gate in the workload's template that does not belong to Kueue.
 pub(super) fn foreign_gate<'b>(trace: &'b Trace<'_>, workload: WorkloadId) -> Option<&'b str> {
     let mut templates = trace.model.controllers_of(workload).filter_map(|it| it.template);
     templates.find_map(|template| {

@@ -1,6 +1,16 @@
-//! What a drain does: checks of its trace, and the documents made of them.
+//! Turns a simulated drain into findings and the `drain-preflight` document.
 //!
-//! A check is a function from [`Context`] to findings, and is listed in `CHECKS` of its file.
+//! `preflight` is the entry point. It simulates the drain once for each set of assumptions about
+//! unknown data, runs the checks on each trace, and keeps the findings that all traces share.
+//! `one_by_one` repeats that for each node, and `in_turn` builds the matching command line.
+//!
+//! A check is a function from [`Context`] to findings, listed in its file's `CHECKS`. A trace has
+//! several final states, because the order of events and the scheduler's choices can vary. A
+//! problem that occurs in all of them is certain, and one that occurs in some is possible.
+//!
+//! Most files check one subject, such as `budgets`, `serving` or `volumes`. `workloads` grades each
+//! workload's loss of pods, using the reasons from `causes`, `replacements` and `preemption`.
+//! `ending`, `rows`, `losses` and `after` fill in the other sections of the document.
 
 mod after;
 mod answers;
@@ -47,27 +57,27 @@ use crate::simulation::ids::CandidateId;
 use crate::simulation::state::State;
 use crate::simulation::trace::Trace;
 
-/// What checks read.
+/// The input of every check.
 #[derive(Debug)]
 pub struct Context<'a> {
-    /// The cluster.
+    /// The cluster before the drain.
     pub snapshot: &'a Snapshot,
-    /// The drain.
+    /// The simulated drain.
     pub trace: &'a Trace<'a>,
-    /// The install, where one was found.
+    /// The GPUStack installation, if exactly one was found.
     pub install: Option<&'a Install<'a>>,
-    /// How the user reaches the cluster.
+    /// Builder for kubectl commands with the user's connection flags.
     pub kubectl: &'a Kubectl,
-    /// The flags of the drain, as words.
+    /// The drain's flags as command-line arguments.
     pub flag_words: &'a [String],
     pub by: DrainedBy,
     after_uncordon: unschedulable::ReasonsAfterUncordon,
 }
 
-/// A check.
+/// A function that inspects a simulated drain and returns findings.
 pub type Check = for<'a> fn(&Context<'a>) -> Vec<Finding>;
 
-/// The checks of a drain, by their files.
+/// All drain checks, grouped by file.
 const CHECKS: &[&[Check]] = &[
     answers::CHECKS,
     budgets::CHECKS,
@@ -86,7 +96,7 @@ const CHECKS: &[&[Check]] = &[
 ];
 
 impl Context<'_> {
-    /// The component of the install that a workload is.
+    /// Returns the installation's component that this workload implements, if any.
     pub fn component(&self, kind: &str, namespace: &str, name: &str) -> Option<ComponentId> {
         if kind != "Deployment" {
             return None;
@@ -94,19 +104,19 @@ impl Context<'_> {
         self.install?.component_of(namespace, name)
     }
 
-    /// The names of the drained nodes, in their order.
+    /// Returns the names of the drained nodes, in drain order.
     fn drained(&self) -> Vec<&str> {
         let model = &self.trace.model;
         (0..model.nodes.len()).map(|turn| model.node_name(turn)).collect()
     }
 
-    /// The command line of the drain.
+    /// Builds the `kubectl drain` command line.
     pub fn drain_line(&self) -> String {
         let words = std::iter::once("drain").chain(self.drained());
         self.kubectl.line(words.chain(self.flag_words.iter().map(String::as_str)))
     }
 
-    /// How long kubectl waits for what does not end.
+    /// Describes what the drainer does when the drain is blocked.
     fn waits(&self) -> String {
         match self.trace.model.flags.timeout {
             None if self.by.skips => format!("{} leaves the node out", self.by.title),
@@ -115,12 +125,12 @@ impl Context<'_> {
         }
     }
 
-    /// Whether the candidate ends on some path.
+    /// Returns whether the pod is removed in at least one final state.
     fn leaves(&self, candidate: CandidateId) -> bool {
         self.trace.final_states.iter().any(|end| left(end, candidate))
     }
 
-    /// For replacements that do not become Ready, as something is broken already.
+    /// Advises repairing the existing fault that keeps replacements from becoming Ready.
     fn repair(&self, why: &NeverReady) -> Remedy {
         Remedy::first(format!("repair {}", why.broken)).command(self.kubectl.line([
             "get",
@@ -132,13 +142,13 @@ impl Context<'_> {
         ]))
     }
 
-    /// For a node whose kubelet does not answer.
+    /// Returns the remedy for a node whose kubelet is unresponsive.
     fn machine_gone(&self, node: &str) -> Remedy {
         Remedy::new("restart its kubelet. If the machine is lost, delete the node instead:")
             .command(self.kubectl.line(["delete", "node", node]))
     }
 
-    /// For what a drain of several nodes does that a drain of the first does not.
+    /// Returns the remedy for problems that only arise from draining several nodes at once.
     fn one_node_at_a_time(&self) -> Remedy {
         let first = self.trace.model.node_name(0);
         Remedy::new(format!(
@@ -154,7 +164,7 @@ impl Context<'_> {
     }
 }
 
-/// A duration as a person would give it to kubectl.
+/// Formats a duration like a kubectl flag value, in the largest unit that is exact.
 fn rounded(duration: Duration) -> String {
     match duration.as_secs() {
         seconds if duration.subsec_nanos() > 0 || seconds % 60 > 0 => {
@@ -165,12 +175,12 @@ fn rounded(duration: Duration) -> String {
     }
 }
 
-/// Whether the candidate ends on a path, or has ended.
+/// Returns whether the pod is terminating or gone in this state.
 fn left(end: &State<'_>, candidate: CandidateId) -> bool {
     !end.fates[candidate].stands()
 }
 
-/// Whether `kubectl scale` is the way to more replicas.
+/// Returns whether `kubectl scale` supports the workload's kind.
 fn scalable(key: &WorkloadKey) -> bool {
     matches!(
         key.kind.as_str(),

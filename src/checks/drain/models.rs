@@ -1,5 +1,7 @@
-//! Models that GPUStack serves from the drained nodes: `replacement-returns`, `replacement-pending`
-//! and `single-replica` of their pods, and the way out, which is GPUStack's own.
+//! Checks for models that GPUStack serves from the drained nodes.
+//!
+//! Reports `replacement-returns`, `replacement-pending` and `single-replica` for their pods. The
+//! remedies use GPUStack's own mechanisms.
 
 use std::collections::BTreeSet;
 
@@ -17,7 +19,7 @@ use super::{Check, Context};
 
 pub(super) const CHECKS: &[Check] = &[evicted];
 
-/// The models on the drained nodes, in the order of the nodes.
+/// Returns the models on the drained nodes, in drain order.
 pub fn rows(context: &Context<'_>) -> Vec<ServedModel> {
     let candidates = context.trace.model.candidates.with_ids();
     let here = candidates.filter(|(_, candidate)| !candidate.victim && !candidate.pod.finished());
@@ -60,7 +62,7 @@ fn row(
     })
 }
 
-/// What GPUStack makes of an eviction: one finding for each node and each thing that happens.
+/// Reports how GPUStack reacts to evicted models, with one finding per node and effect.
 fn evicted(context: &Context<'_>) -> Vec<Finding> {
     let model = &context.trace.model;
     let rows = rows(context);
@@ -76,7 +78,7 @@ fn evicted_from(context: &Context<'_>, node: &str, rows: &[ServedModel]) -> [Opt
     [returning(context, node, &returns), waiting(context, node, &waits), alone(node, &last)]
 }
 
-/// Models that GPUStack starts on the drained node again.
+/// Reports models that GPUStack restarts on the drained node.
 fn returning(context: &Context<'_>, node: &str, rows: &[&ServedModel]) -> Option<Finding> {
     let first = rows.first()?;
     let names = names(rows);
@@ -102,7 +104,7 @@ fn returning(context: &Context<'_>, node: &str, rows: &[&ServedModel]) -> Option
     )
 }
 
-/// Models that GPUStack makes again, and that the scheduler may put on the drained node alone.
+/// Reports models whose recreated pods can only be scheduled on the drained node.
 fn waiting(context: &Context<'_>, node: &str, rows: &[&ServedModel]) -> Option<Finding> {
     rows.first()?;
     let alone = rows.iter().any(|row| row.alone());
@@ -121,7 +123,7 @@ fn waiting(context: &Context<'_>, node: &str, rows: &[&ServedModel]) -> Option<F
     Some(item)
 }
 
-/// Models of which no other replica runs.
+/// Reports models that have no other running replica.
 fn alone(node: &str, rows: &[&ServedModel]) -> Option<Finding> {
     rows.first()?;
     let (names, one) = (names(rows), rows.len() == 1);
@@ -154,12 +156,12 @@ fn names(rows: &[&ServedModel]) -> String {
     listed(&names.into_iter().collect::<Vec<_>>())
 }
 
-/// A running pod of a drained node that is no model.
+/// Returns whether this is an unfinished pod on a drained node that GPUStack did not create.
 fn is_other(candidate: &Candidate<'_>) -> bool {
     !candidate.victim && !made_by_gpustack(candidate) && !candidate.pod.finished()
 }
 
-/// The drain that leaves the models to GPUStack. `--force` is in it only where other pods need it.
+/// Advises a drain that skips the model pods. It includes `--force` only if other pods need it.
 pub fn leave_alone(context: &Context<'_>, node: &str) -> Remedy {
     let model = &context.trace.model;
     let others = || model.candidates.iter().filter(|candidate| is_other(candidate));
@@ -199,12 +201,12 @@ pub fn leave_alone(context: &Context<'_>, node: &str) -> Remedy {
     .command(context.kubectl.line(words))
 }
 
-/// Whether GPUStack made the pod, which has no controller.
+/// Returns whether this is one of the controller-less pods that GPUStack creates.
 pub fn made_by_gpustack(candidate: &Candidate<'_>) -> bool {
     models::of(candidate.pod).is_some() || models::is_by_work(candidate.pod)
 }
 
-/// Adds to what the reboot takes the models that are on the nodes by then.
+/// Adds reboot findings for the models that are still, or again, on the drained nodes.
 pub fn rebooted(context: &Context<'_>, mut reboot: Reboot) -> Reboot {
     let rows = rows(context);
     for turn in 0..context.trace.model.nodes.len() {
@@ -244,7 +246,8 @@ pub fn rebooted(context: &Context<'_>, mut reboot: Reboot) -> Reboot {
     Reboot { verdict: Verdict::of(&reboot.findings), findings: reboot.findings }
 }
 
-/// The steps that interrupt nothing, for the first node with a model that has no other replica.
+/// Returns the steps that move models without downtime, for the first node that hosts a model's
+/// only replica.
 pub fn moving(context: &Context<'_>, rows: &[ServedModel]) -> Vec<MovingStep> {
     let Some(row) = rows.iter().find(|row| row.alone()) else { return Vec::new() };
     let flags = context

@@ -1,4 +1,4 @@
-//! What keeps a workload served whose only pods go, or all at the same time.
+//! Remedies that keep a workload available when a drain would evict all of its pods at once.
 
 use super::{Context, git_reminder, operators, replacements, scalable};
 use crate::catalog::operators::{field_manager, writes_back};
@@ -12,7 +12,7 @@ use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::extra_pod::{Method, can_add_pod};
 use crate::simulation::model::{Controller, Workload};
 
-/// A claim that all replicas name, and whose volume one node at a time can use.
+/// Returns a PVC that all replicas share and that only one node can use at a time.
 fn shared_claim<'a>(context: &Context<'a>, entry: &Workload<'_>) -> Option<&'a str> {
     let mut claims = controllers_of(context, entry).flat_map(|controller| {
         controller.single_node.iter().filter(|(claim, _)| names_claim(controller, claim))
@@ -20,8 +20,8 @@ fn shared_claim<'a>(context: &Context<'a>, entry: &Workload<'_>) -> Option<&'a s
     claims.next().map(|(claim, _)| *claim)
 }
 
-/// Whether a template names a claim. Those that a StatefulSet makes are not in it: each replica has
-/// its own.
+/// Returns whether the pod template references the PVC. A StatefulSet's per-replica PVCs are not in
+/// its pod template, so they do not match.
 fn names_claim(controller: &Controller<'_>, claim: &str) -> bool {
     controller.owner.template().is_some_and(|template| {
         let volumes = template.spec.volumes.iter();
@@ -30,14 +30,13 @@ fn names_claim(controller: &Controller<'_>, claim: &str) -> bool {
     })
 }
 
-/// A budget that lets a drain take one replica at a time, where it takes several at once as none
-/// guards them: more replicas would go with them.
+/// Advises a PDB that allows one eviction at a time, for an unprotected workload that loses several
+/// replicas at once. Scaling up would not help, since the new replicas could be evicted too.
 pub(super) fn one_after_another(context: &Context<'_>, entry: &Workload<'_>) -> Option<Remedy> {
     let (model, key) = (&context.trace.model, &entry.key);
     let several = entry.ready_before > 1 && !model.flags.disable_eviction;
     let alone = entry.members.iter().all(|member| model.candidates[*member].budgets.is_empty());
-    // Who shares a disk with those that stay runs only beside them, so a budget would hold the
-    // drain for ever.
+    // Replicas that share a single-node volume must run together, so a PDB would block forever.
     if !several
         || !alone
         || shared_claim(context, entry).is_some()
@@ -63,7 +62,6 @@ pub(super) fn one_after_another(context: &Context<'_>, entry: &Workload<'_>) -> 
     )
 }
 
-/// The controllers of a workload.
 fn controllers_of<'c>(
     context: &Context<'c>,
     entry: &Workload<'_>,
@@ -75,7 +73,7 @@ fn controllers_of<'c>(
         .filter(|controller| model.workloads[controller.workload].key == entry.key)
 }
 
-/// One replica more, on another node.
+/// Advises running one more replica on another node.
 pub(super) fn one_more(context: &Context<'_>, entry: &Workload<'_>) -> Remedy {
     let key = &entry.key;
     let workload = context.trace.model.workloads.find(|workload| workload.key == *key);
@@ -138,7 +136,7 @@ fn restart(context: &Context<'_>, key: &WorkloadKey) -> Remedy {
     Remedy { extra_pod: Some(ExtraPod::Restart(key.clone())), ..remedy.command(lines.join(" && ")) }
 }
 
-/// Advises a replica count, through whatever owns the number.
+/// Advises scaling to `replicas` through the object that owns the replica count.
 fn scale(context: &Context<'_>, key: &WorkloadKey, replicas: i64, text: &str) -> Remedy {
     let snapshot = context.snapshot;
     if let Some(scaler) = autoscaler(snapshot, key) {

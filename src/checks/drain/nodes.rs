@@ -1,4 +1,5 @@
-//! `drain-refused`, `node-already-cordoned`, `another-node-cordoned`.
+//! Node checks: `drain-refused`, `node-already-cordoned`, `another-node-cordoned` and failed
+//! cordons.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,12 +15,12 @@ use super::{Check, Context, models};
 
 pub(super) const CHECKS: &[Check] = &[refused, cordoned, not_cordoned];
 
-/// Nodes that kubectl's filters refuse.
+/// Reports nodes that kubectl refuses to drain because of its pod filters.
 fn refused(context: &Context<'_>) -> Vec<Finding> {
     (0..context.trace.model.nodes.len()).flat_map(|turn| refused_node(context, turn)).collect()
 }
 
-/// A refused node; that pods of a DaemonSet are orphans is a finding of its own.
+/// Builds the findings for one refused node. Orphaned DaemonSet pods get a separate finding.
 fn refused_node(context: &Context<'_>, turn: usize) -> Vec<Finding> {
     let trace = context.trace;
     let mut reasons: BTreeMap<Refusal, Vec<String>> = BTreeMap::new();
@@ -69,7 +70,7 @@ fn refused_node(context: &Context<'_>, turn: usize) -> Vec<Finding> {
     orphans.into_iter().chain([item]).collect()
 }
 
-/// The flags with which kubectl drains the node, and what that costs.
+/// Advises the flags that let the drain proceed, and names the pods that would be lost.
 fn add_flags<'r>(
     context: &Context<'_>,
     turn: usize,
@@ -91,7 +92,7 @@ fn add_flags<'r>(
     })
 }
 
-/// The pods without a controller that nobody else makes again either, as far as that is known.
+/// Returns the unmanaged pods that no known operator recreates.
 fn lost_for_good(context: &Context<'_>, turn: usize) -> Vec<String> {
     let unmanaged = context.trace.model.candidates.iter().filter(|candidate| {
         candidate.turn == turn && candidate.filtered == Filtered::Refuse(Refusal::Unmanaged)
@@ -103,7 +104,7 @@ fn lost_for_good(context: &Context<'_>, turn: usize) -> Vec<String> {
     lost.map(|candidate| pod_name(candidate)).collect()
 }
 
-/// Nodes that were cordoned before.
+/// Reports nodes that were cordoned before the drain.
 fn cordoned(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut found = Vec::new();
@@ -143,7 +144,7 @@ fn cordoned(context: &Context<'_>) -> Vec<Finding> {
     found
 }
 
-/// Nodes whose cordon a webhook refuses; kubectl prints that and drains them all the same.
+/// Reports nodes whose cordon a webhook rejects. kubectl prints the error and drains them anyway.
 fn not_cordoned(context: &Context<'_>) -> Vec<Finding> {
     let turns = context.trace.model.uncordoned().into_iter();
     turns.map(|turn| not_cordoned_node(context, turn)).collect()

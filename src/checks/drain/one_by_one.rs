@@ -1,5 +1,6 @@
-//! `--one-by-one`: a drain and an uncordon of each node in turn, each from the cluster that the one
-//! before leaves.
+//! Assesses `--one-by-one`, which drains and uncordons each node in turn.
+//!
+//! Each drain starts from the cluster states that the previous one may leave.
 
 use typed_arena::Arena;
 
@@ -15,11 +16,11 @@ use crate::simulation::before::Before;
 use super::in_turn;
 use super::preflight::{self, Request, Wanted};
 
-/// So many of the clusters that a drain may leave are looked at for the drain that follows.
+/// Maximum number of cluster states carried over from one drain to the next.
 const FUTURES: usize = 4;
 
-/// Judges the drains one after the other. A drain that does not finish for certain is the last one.
-/// A `quick` judgement follows only one of the clusters that each drain may leave.
+/// Assesses the drains in order, and stops after one that is certain not to finish. With `quick`,
+/// only one cluster state is carried over between drains.
 pub fn assess(snapshot: &Snapshot, request: &Request, wanted: Wanted) -> DrainPreflight {
     let futures = if wanted.quick { 1 } else { FUTURES };
     let all = Arena::new();
@@ -86,8 +87,10 @@ pub fn assess(snapshot: &Snapshot, request: &Request, wanted: Wanted) -> DrainPr
     document
 }
 
-/// One drain from several clusters: what holds from all of them is as certain as it was, the rest
-/// is possible.
+/// Merges the documents for one drain from different starting states.
+///
+/// A finding keeps its certainty only if all documents agree on it and the earlier drains finish
+/// (`sure`). Otherwise it is downgraded to possible.
 fn merged(documents: Vec<DrainPreflight>, sure: bool) -> Option<DrainPreflight> {
     let count = documents.len();
     let mut documents = documents.into_iter();
@@ -164,7 +167,7 @@ fn merged(documents: Vec<DrainPreflight>, sure: bool) -> Option<DrainPreflight> 
     Some(first)
 }
 
-/// The finding as one that only may come true.
+/// Downgrades a finding to possible, and its severity from unsafe to at-risk.
 fn possible(finding: Finding) -> Finding {
     let severity = match finding.severity {
         Severity::Unsafe => Severity::AtRisk,
@@ -173,7 +176,7 @@ fn possible(finding: Finding) -> Finding {
     Finding { severity, certainty: Certainty::Possible, ..finding }
 }
 
-/// The first of each list, then the second of each, up to so many.
+/// Takes up to `most` items from the lists in round-robin order.
 fn firsts<T>(lists: Vec<Vec<T>>, most: usize) -> Vec<T> {
     let mut lists: Vec<_> = lists.into_iter().map(Vec::into_iter).collect();
     let mut taken = Vec::new();
@@ -188,7 +191,7 @@ fn firsts<T>(lists: Vec<Vec<T>>, most: usize) -> Vec<T> {
     taken
 }
 
-/// Two drains as one document: findings that are the same stand once, as the worse of the two.
+/// Appends the next drain's document. Of two matching findings, the more severe one is kept.
 fn appended(mut before: DrainPreflight, turn: DrainPreflight) -> DrainPreflight {
     for finding in turn.findings {
         match before

@@ -1,6 +1,7 @@
-//! What other projects' operators do during a drain: `pdb-blocks-drain` and
-//! `webhook-blocks-eviction` that they lift, pods that are not Ready by themselves; and what helps
-//! in the resources that they write back.
+//! Checks for the behavior of third-party operators during a drain.
+//!
+//! Covers the `pdb-blocks-drain` and `webhook-blocks-eviction` blocks that an operator lifts, pods
+//! that need manual action to become Ready, and remedies for resources that an operator reconciles.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,26 +22,26 @@ use super::{Check, Context};
 
 pub(super) const CHECKS: &[Check] = &[lifted_budgets, refusing_webhooks, back_by_hand, lost_work];
 
-/// The step as a remedy.
+/// Converts an operator's step into a remedy.
 pub fn remedy(kubectl: &Kubectl, step: Step) -> Remedy {
     let command = kubectl.program(&step.command);
     Remedy::new(step.text + if command.is_some() { ":" } else { "" }).command(command)
 }
 
-/// The first step that an operator has for its pods.
+/// Returns the first step recommended for the operator's pods as a remedy.
 pub fn first_step(kubectl: &Kubectl, info: &OperatorInfo<'_>) -> Remedy {
     info.steps().into_iter().next().map(|step| remedy(kubectl, step)).unwrap_or_default()
 }
 
-/// Whom a workload's pods belong to, by the first that is evicted.
+/// Returns the operator that manages a workload, based on its first candidate pod.
 pub fn of_workload<'a>(context: &Context<'a>, workload: WorkloadId) -> Option<OperatorInfo<'a>> {
     let mut candidates = context.trace.model.candidates.iter();
     let candidate = candidates.find(|candidate| candidate.workload == Some(workload))?;
     operators::of_pod(context.snapshot, candidate.pod)
 }
 
-/// One replica more of what a custom resource writes back; `None` where the workload is scaled as
-/// any other.
+/// Advises adding a replica through the custom resource that owns the workload. Returns `None` if
+/// the workload can be scaled directly.
 pub fn one_more(kubectl: &Kubectl, info: &OperatorInfo<'_>) -> Option<Remedy> {
     info.owning_resource.as_ref()?;
     let advised = || info.steps().into_iter().next().filter(|_| info.is_known());
@@ -50,12 +51,12 @@ pub fn one_more(kubectl: &Kubectl, info: &OperatorInfo<'_>) -> Option<Remedy> {
     })
 }
 
-/// Candidates that went on some path though their eviction was refused at first.
+/// Returns whether an operator unblocked the pod's eviction in any final state.
 fn unblocked_by_operator(trace: &Trace<'_>, index: CandidateId) -> bool {
     trace.final_states.iter().any(|end| end.unblocked_by_operator.contains(&index))
 }
 
-/// Budgets that hold a pod until their operator has made room.
+/// Reports PDBs that block an eviction until their operator has moved the pod.
 fn lifted_budgets(context: &Context<'_>) -> Vec<Finding> {
     let budgets = context.trace.model.budgets.iter().filter(|entry| entry.operator_unblocks);
     budgets.filter_map(|entry| lifted_budget(context, entry)).collect()
@@ -94,15 +95,15 @@ fn lifted_budget(context: &Context<'_>, entry: &Budget<'_>) -> Option<Finding> {
         format!("if nothing moves the pod, {}, and {}", context.waits(), context.by.left(node));
     let step = guard.steps(first.pod).into_iter().next();
     Some(item.fix(match step {
-        // What the nodes before took, no setting of the operator's gives back.
+        // No operator setting restores what the drains of earlier nodes have used up.
         _ if first.turn > 0 => context.one_node_at_a_time(),
         Some(step) => remedy(context.kubectl, step),
         None => Remedy::default(),
     }))
 }
 
-/// Operators' webhooks that refuse an eviction: until they have moved the pod, or for good. One
-/// finding for each operator.
+/// Reports operator webhooks that reject an eviction, either permanently or until the pod has
+/// moved. Each operator gets one finding.
 fn refusing_webhooks(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut groups: BTreeMap<&str, Vec<CandidateId>> = BTreeMap::new();
@@ -168,8 +169,8 @@ fn refusing_webhook(context: &Context<'_>, pods: &[CandidateId]) -> Option<Findi
     Some(item)
 }
 
-/// Why the pods that make kubectl ask for `--force` may go: their operators make others in their
-/// place. `None` where one of them is not known to be so.
+/// Explains that `--force` is harmless because operators recreate all pods that require it. Returns
+/// `None` unless that is known for every refused pod.
 pub fn needs_no_controller(context: &Context<'_>, turn: usize) -> Option<String> {
     let candidates = context.trace.model.candidates.iter();
     let refused = candidates.filter(|candidate| {
@@ -187,8 +188,8 @@ pub fn needs_no_controller(context: &Context<'_>, turn: usize) -> Option<String>
     (!names.is_empty()).then(|| format!("{} {make} others in their place", listed(&names)))
 }
 
-/// `job-interrupted` of pods that come back without the work that they had under way, where their
-/// owner's other pods hide that.
+/// Reports `job-interrupted` for pods that lose in-progress work when they are recreated, in
+/// workloads that otherwise stay available.
 fn lost_work(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut found = Vec::new();
@@ -221,7 +222,7 @@ fn lost_work(context: &Context<'_>) -> Vec<Finding> {
     found
 }
 
-/// Pods whose replacement is not Ready before somebody has done something.
+/// Returns the pods whose replacement needs manual action to become Ready, with that condition.
 pub fn ready_by_hand<'a>(context: &Context<'a>) -> Vec<(&'a Pod, &'static str)> {
     let candidates = context.trace.model.candidates.with_ids();
     let candidates = candidates.filter(|(id, _)| is_replaced(context, *id));
@@ -243,7 +244,7 @@ fn is_replaced(context: &Context<'_>, id: CandidateId) -> bool {
         && trace.final_states.iter().any(|end| trace.replacement(end, id).is_some())
 }
 
-/// `replica-never-ready` of these.
+/// Reports `replica-never-ready` for the pods from `ready_by_hand`.
 fn back_by_hand(context: &Context<'_>) -> Vec<Finding> {
     ready_by_hand(context)
         .into_iter()

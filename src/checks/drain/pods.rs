@@ -1,4 +1,4 @@
-//! Single pods: what nothing recreates, and what is lost with them.
+//! Checks on individual pods: those that nothing recreates, and what is lost with them.
 
 use std::collections::BTreeMap;
 
@@ -27,13 +27,13 @@ pub(super) fn pod_name(candidate: &Candidate<'_>) -> String {
     format!("{}/{}", candidate.pod.metadata.namespace, candidate.pod.metadata.name)
 }
 
-/// The command that prints the pod.
+/// Builds the `kubectl get` command for the pod.
 pub(super) fn get(context: &Context<'_>, candidate: &Candidate<'_>, output: &str) -> String {
     let meta = &candidate.pod.metadata;
     context.kubectl.line(["get", "pod", &meta.name, "-n", &meta.namespace, "-o", output])
 }
 
-/// `unmanaged-pod`, `orphaned-pod`: gone for good.
+/// Reports `unmanaged-pod` and `orphaned-pod` for pods that no controller recreates.
 fn unmanaged(context: &Context<'_>) -> Vec<Finding> {
     let candidates = context.trace.model.candidates.with_ids();
     candidates.filter_map(|(index, candidate)| unmanaged_pod(context, index, candidate)).collect()
@@ -72,7 +72,7 @@ fn unmanaged_pod(
     })
 }
 
-/// Why no controller makes a pod again: code, message and evidence.
+/// Returns the code, message and evidence for a pod that no controller recreates.
 fn why_not_recreated(candidate: &Candidate<'_>) -> Option<(Code, String, String)> {
     let name = pod_name(candidate);
     Some(match &candidate.owner {
@@ -103,7 +103,7 @@ fn why_not_recreated(candidate: &Candidate<'_>) -> Option<(Code, String, String)
     })
 }
 
-/// The same of a pod that an operator made.
+/// Adjusts an `unmanaged-pod` finding for a pod that an operator created.
 fn left_to_operator(
     context: &Context<'_>,
     mut item: Finding,
@@ -121,7 +121,7 @@ fn left_to_operator(
     item.so(info.loss()).fix(super::operators::first_step(context.kubectl, info))
 }
 
-/// The same of a pod that GPUStack made.
+/// Adjusts an `unmanaged-pod` finding for a pod that GPUStack created.
 fn left_to_gpustack(context: &Context<'_>, item: Finding, candidate: &Candidate<'_>) -> Finding {
     let node = context.trace.model.node_of(candidate);
     let evidence = match models::of(candidate.pod) {
@@ -141,13 +141,13 @@ fn left_to_gpustack(context: &Context<'_>, item: Finding, candidate: &Candidate<
     .fix(super::models::leave_alone(context, node))
 }
 
-/// `local-data`: emptyDir volumes that go with their pods; one finding per workload or bare pod.
+/// Reports `local-data` for deleted emptyDir volumes, with one finding per workload or bare pod.
 fn local_data(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut groups: BTreeMap<ObjectRef, Vec<&Candidate<'_>>> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
         let volumes = candidate.pod.spec.volumes.iter().any(|volume| volume.empty_dir.is_some());
-        // GPUStack gives its models shared memory so.
+        // GPUStack's model pods use an emptyDir for shared memory.
         let model = models::of(candidate.pod).is_some();
         if volumes && context.leaves(index) && !candidate.pod.finished() && !model {
             let key = match candidate.workload {
@@ -207,7 +207,7 @@ fn local_data(context: &Context<'_>) -> Vec<Finding> {
         .collect()
 }
 
-/// `autoscaler-mark-ignored`: pods that autoscalers were asked to leave alone.
+/// Reports `autoscaler-mark-ignored` for evicted pods that opted out of autoscaler disruption.
 fn marked(context: &Context<'_>) -> Vec<Finding> {
     const MARKS: [&str; 2] =
         ["cluster-autoscaler.kubernetes.io/safe-to-evict", "karpenter.sh/do-not-disrupt"];
@@ -217,7 +217,7 @@ fn marked(context: &Context<'_>) -> Vec<Finding> {
     leaving
         .filter_map(|(_, candidate)| {
             let annotations = &candidate.pod.metadata.annotations;
-            // The first allows, the second forbids.
+            // `safe-to-evict` permits eviction with "true", and `do-not-disrupt` with "false".
             let forbids = |(mark, allows): &(&&str, &str)| {
                 annotations.text(mark).is_some_and(|value| value != *allows)
             };
@@ -245,7 +245,7 @@ fn marked(context: &Context<'_>) -> Vec<Finding> {
         .collect()
 }
 
-/// `daemonset-pods`: what stays on each node.
+/// Reports `daemonset-pods`, which lists the DaemonSet pods that stay on each node.
 fn daemon_sets(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut found = Vec::new();
@@ -283,7 +283,7 @@ fn daemon_sets(context: &Context<'_>) -> Vec<Finding> {
     found
 }
 
-/// Pods that may take longer to end than `--timeout` waits.
+/// Reports pods that may take longer to terminate than `--timeout` allows.
 fn late(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let Some(timeout) = trace.model.flags.timeout else {
@@ -316,7 +316,7 @@ fn late(context: &Context<'_>) -> Vec<Finding> {
                     "give --timeout more than {seconds} s, and 5 s more for each further round"
                 ),
             ),
-            // Its time limit is named before the finding, and is no flag of the user's.
+            // This drainer's time limit is printed before the finding, and is not a user flag.
             false => {
                 (slow, format!("drain {node} with kubectl first, or shorten that grace period"))
             }

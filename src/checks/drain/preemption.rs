@@ -1,4 +1,4 @@
-//! Pods of a lower priority that have to give way to a replacement: `replacement-preempts`.
+//! Reports `replacement-preempts` when a replacement preempts lower-priority pods.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +16,7 @@ use crate::simulation::trace::{FinalState, Outcomes, Trace};
 use super::Context;
 use super::issue::Applies;
 
-/// Whom the replacements of a workload preempt at the end of a path.
+/// Returns the pods that the workload's replacements have preempted in this final state.
 fn preempted<'b>(
     trace: &'b Trace<'_>,
     end: &'b State<'_>,
@@ -39,7 +39,7 @@ fn name(trace: &Trace<'_>, victim: Preempted) -> String {
     }
 }
 
-/// Each victim, and in how many outcomes it is one.
+/// Returns each preemption victim and how often it is preempted.
 fn victims(trace: &Trace<'_>, workload: WorkloadId) -> BTreeMap<Preempted, Outcomes> {
     let all: BTreeSet<Preempted> =
         trace.final_states.iter().flat_map(|end| preempted(trace, end, workload)).collect();
@@ -53,7 +53,7 @@ fn victims(trace: &Trace<'_>, workload: WorkloadId) -> BTreeMap<Preempted, Outco
         .collect()
 }
 
-/// What applies to a workload whose replacements preempt others.
+/// Returns the issue for a workload whose replacements preempt other pods.
 pub(super) fn applies(
     context: &Context<'_>,
     index: WorkloadId,
@@ -114,7 +114,7 @@ pub(super) fn applies(
     })
 }
 
-/// How much less a victim matters than the replacement, whose priority is `own`.
+/// Formats evidence that compares a victim's priority with `own`, the replacement's priority.
 fn told(trace: &Trace<'_>, victim: Preempted, own: i64) -> String {
     let (place, priority, budgets) = match victim {
         Preempted::Candidate(index) => {
@@ -140,7 +140,7 @@ fn told(trace: &Trace<'_>, victim: Preempted, own: i64) -> String {
     format!("{}{place} has priority {priority}, the replacement {own}{kept}", name(trace, victim))
 }
 
-/// What becomes of the victims.
+/// Describes what happens to all victims of the workload's replacements.
 pub(super) fn consequence(context: &Context<'_>, index: WorkloadId) -> String {
     let victims = victims(context.trace, index).into_keys();
     let fates: BTreeSet<String> =
@@ -148,7 +148,7 @@ pub(super) fn consequence(context: &Context<'_>, index: WorkloadId) -> String {
     Vec::from_iter(fates).join("; ")
 }
 
-/// What becomes of a victim of a workload's replacements.
+/// Describes what happens to one victim of the workload's replacements.
 fn fate(trace: &Trace<'_>, index: WorkloadId, victim: Preempted) -> String {
     let name = name(trace, victim);
     let Preempted::Candidate(candidate) = victim else {
@@ -183,7 +183,7 @@ fn fate(trace: &Trace<'_>, index: WorkloadId, victim: Preempted) -> String {
     format!("{name} is deleted, and {key} {fate}")
 }
 
-/// The pods without a controller that replacements preempt.
+/// Returns the preempted pods that have no controller to recreate them.
 pub(super) fn lost(trace: &Trace<'_>) -> Vec<Downtime> {
     let bare = trace.model.candidates.with_ids().filter(|(id, candidate)| {
         candidate.victim
