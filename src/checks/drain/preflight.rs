@@ -1,5 +1,5 @@
-//! From a snapshot to the document of `drain-preflight`: the drain played out, the checks run, the
-//! rows filled in.
+//! Builds the `drain-preflight` document: simulates the drain, runs the checks and fills in the
+//! rows.
 
 use std::collections::BTreeSet;
 
@@ -29,50 +29,50 @@ use super::ending::{blame_for_the_drain, drain_result};
 use super::rows::{merged_rows, rows, worst_action};
 use super::{CHECKS, Context, after, leaders, losses, models, serving};
 
-/// What is asked.
+/// The drain to assess.
 #[derive(Clone, Debug)]
 pub struct Request {
-    /// Nodes, in the order in which kubectl takes them.
+    /// Nodes to drain, in order.
     pub nodes: Vec<String>,
     pub flags: DrainFlags,
-    /// The flags as words, for the document and the command line.
+    /// The flags as command-line arguments, for the document and the printed command.
     pub flag_words: Vec<String>,
-    /// A drain and an uncordon of each node in turn, instead of one drain of all.
+    /// Whether to drain and uncordon each node in turn instead of draining all with one command.
     pub one_by_one: bool,
-    /// Nodes that are drained afterwards, in that order.
+    /// Nodes that will be drained afterwards, in order.
     pub later: Vec<String>,
     pub by: DrainedBy,
-    /// Accepted findings.
+    /// Findings that the user has accepted.
     pub accept: Vec<Accepted>,
-    /// How the user reaches the cluster.
+    /// Builder for kubectl commands with the user's connection flags.
     pub kubectl: Kubectl,
-    /// Release to look for.
+    /// Release name of the installation to look for.
     pub release: Option<String>,
-    /// Namespace to look in.
+    /// Namespace in which to look for the installation.
     pub namespace: Option<String>,
 }
 
 impl Request {
-    /// Whether several nodes are drained, each uncordoned before the next.
+    /// Returns whether several nodes are drained, each uncordoned before the next.
     pub fn in_turn(&self) -> bool {
         self.one_by_one && self.nodes.len() > 1
     }
 
-    /// Its nodes that are cordoned already, and the others.
+    /// Splits the nodes into those that are already cordoned and the rest.
     pub(super) fn by_cordon(&self, snapshot: &Snapshot) -> (Vec<String>, Vec<String>) {
         let cordoned =
             |name: &String| snapshot.nodes.find("", name).is_some_and(|it| it.spec.unschedulable);
         self.nodes.iter().cloned().partition(cordoned)
     }
 
-    /// The command that uncordons nodes, if there are any.
+    /// Builds the uncordon command, or returns `None` if `nodes` is empty.
     pub(super) fn uncordon(&self, nodes: &[String]) -> Option<String> {
         let words = std::iter::once("uncordon").chain(nodes.iter().map(String::as_str));
         (!nodes.is_empty()).then(|| self.kubectl.line(words))
     }
 }
 
-/// Plays the drain and writes down what it does.
+/// Simulates the request, as one drain or node by node, and returns the document.
 pub fn assess(snapshot: &Snapshot, found: &Found<'_>, request: &Request) -> DrainPreflight {
     if request.in_turn() {
         return super::one_by_one::assess(snapshot, request, Wanted::default());
@@ -80,19 +80,19 @@ pub fn assess(snapshot: &Snapshot, found: &Found<'_>, request: &Request) -> Drai
     judge(&Before::new(snapshot), found, request, Wanted::default()).0
 }
 
-/// What is wanted beside the document of a drain.
+/// Options that control the detail and cost of an assessment.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Wanted {
-    /// The ways to up to so many of the clusters that there may be after an uncordon.
+    /// Maximum number of post-uncordon cluster states to return for each trace.
     pub futures: usize,
-    /// Whether the nodes that replacements may go to are left out of the document: there are
-    /// thousands.
+    /// Whether to omit each replacement's possible nodes, of which there can be thousands.
     pub brief: bool,
-    /// Whether a few plays suffice: what seldom happens is then not seen.
+    /// Whether to run only a few simulations, at the risk of missing rare outcomes.
     pub quick: bool,
 }
 
-/// Plays the drain and writes down what it does.
+/// Simulates one drain. Returns its document, and the changes that lead to each possible cluster
+/// state after the uncordon.
 pub fn judge(
     before: &Before<'_>,
     found: &Found<'_>,
@@ -103,7 +103,7 @@ pub fn judge(
     play_out(before, request, effort, |traces| {
         let snapshot = before.snapshot();
         let judged = Judged::new(traces, found, request);
-        // The drain that follows must hold whichever way the unknown is.
+        // The next drain must be checked under every assumption about unknown data.
         let after = traces.iter().flat_map(|trace| successors(trace, wanted.futures)).collect();
         let context = context(&traces[traces.len() - 1], found, request);
         let unserved = serving::rows(&context);
@@ -148,31 +148,31 @@ pub fn judge(
     })
 }
 
-/// What the document of a drain says of all of it, without each pod.
+/// The summary of a drain, without the per-pod rows.
 pub struct Judged {
-    /// Findings, worst first.
+    /// Findings, most severe first.
     pub findings: Vec<Finding>,
     pub not_assessed: Vec<NotAssessed>,
-    /// What an `unknown` comes to if that changes nothing.
+    /// The verdict that would replace `unknown` if the unknown data turned out to be harmless.
     pub provided: Option<Provided>,
-    /// How the drain ends.
+    /// The outcome of the drain.
     pub drain: DrainResult,
-    /// Pods that go.
+    /// Number of pods removed.
     pub gone: usize,
     /// Workloads that lose Ready pods.
     pub losses: Vec<WorkloadLoss>,
-    /// Replacements that find no node.
+    /// Number of replacements that cannot be scheduled.
     pub pending: Span,
 }
 
-/// Plays the drain, and says what becomes of each pod.
+/// Simulates the drain and returns only the per-pod rows.
 pub fn evictions(before: &Before<'_>, request: &Request) -> Vec<EvictionRow> {
     play_out(before, request, Effort::default(), |traces| {
         merged_rows(traces.iter().map(|trace| rows(trace, true)).collect())
     })
 }
 
-/// Plays the drain and judges it.
+/// Simulates the drain and returns only the summary.
 pub fn judge_in_short(before: &Before<'_>, found: &Found<'_>, request: &Request) -> Judged {
     play_out(before, request, Effort::default(), |traces| Judged::new(traces, found, request))
 }
@@ -185,7 +185,7 @@ fn accept(request: &Request, findings: &mut [Finding]) {
 }
 
 impl Judged {
-    /// By the drain played in every way to take the unknown.
+    /// Runs the checks on each trace, one per set of assumptions, and combines the results.
     fn new(traces: &[Trace<'_>], found: &Found<'_>, request: &Request) -> Self {
         let parts: Vec<Vec<Finding>> = traces
             .iter()
@@ -200,21 +200,21 @@ impl Judged {
             .collect();
         let mut gaps = gaps(traces);
         let mut findings = common(&parts);
-        // Two ways that are as bad for different reasons have no finding in common: then too it is
-        // not known what happens.
+        // Two traces can be equally bad for different reasons and share no finding. The result is
+        // unknown in that case too.
         let verdict = Verdict::of(&findings);
         let drain = |findings: &[Finding]| drain_result(traces, findings);
         let differ = parts.iter().any(|findings| Verdict::of(findings) != verdict)
             || drain(&findings).outcome == DrainOutcome::Unknown;
         gaps.extend(behind_an_accepted_hang(&findings, &drain(&findings)));
-        // Nothing is evicted from a node that is refused, whatever else there is.
+        // A refused drain evicts nothing, so missing data cannot change the result.
         if drain(&findings).per_node.iter().all(|node| {
             node.outcome == DrainOutcome::Refused && node.certainty == Certainty::Certain
         }) {
             gaps.clear();
         }
         if verdict == Verdict::Unsafe && !differ {
-            // It is so whatever the rest holds.
+            // The drain is unsafe whatever the missing data contains.
             gaps = gaps.into_iter().map(|gap| Gap { decisive: false, ..gap }).collect();
         }
         let told = Told::of(&gaps, differ);
@@ -223,7 +223,7 @@ impl Judged {
         accept(request, &mut findings);
         sort(&mut findings);
         let last = &traces[traces.len() - 1];
-        // The first way takes all that is not known to do no harm.
+        // The first trace assumes that everything unknown is harmless.
         let provided = Provided::new(Told::conditions(&told, &evicted(last)), &parts[0])
             .filter(|_| Verdict::of(&findings) == Verdict::Unknown)
             .map(|provided| {
@@ -260,7 +260,8 @@ fn context<'a>(trace: &'a Trace<'a>, found: &'a Found<'a>, request: &'a Request)
     }
 }
 
-/// Plays the drain in every way that is needed, with all pods that may be preempted.
+/// Simulates the drain under all relevant assumptions and passes the traces to `judge`. If
+/// preemption is possible, simulates it again with the victims included.
 fn play_out<T>(
     before: &Before<'_>,
     request: &Request,
@@ -278,7 +279,9 @@ fn play_out<T>(
     judge(&traces)
 }
 
-/// The drain played in every way that is needed to take what is not known.
+/// Returns one trace per set of assumptions about unknown data.
+///
+/// A simulation can reveal new classes of unknowns, so this repeats until it reaches a fixpoint.
 fn played<'a>(
     before: &Before<'a>,
     pod_templates: &'a PodTemplates,
@@ -305,8 +308,8 @@ fn played<'a>(
     }
 }
 
-/// What takes part with all pods that may be preempted: those that make room, and those that make
-/// room for these.
+/// Builds the pod templates including all possible preemption victims, and transitively the victims
+/// of their replacements, up to `MAX_VICTIMS`.
 fn with_victims(
     before: &Before<'_>,
     traces: &[Trace<'_>],
@@ -328,7 +331,7 @@ fn with_victims(
     }
 }
 
-/// Findings that hold however the unknown is taken, each as mild as it can be.
+/// Returns the findings that occur under every assumption, each in its mildest form.
 fn common(all: &[Vec<Finding>]) -> Vec<Finding> {
     let Some((last, all)) = all.split_last() else { return Vec::new() };
     last.iter()
@@ -351,8 +354,7 @@ fn gaps(traces: &[Trace<'_>]) -> BTreeSet<Gap> {
     traces.iter().flat_map(|trace| trace.gaps.iter().cloned()).collect()
 }
 
-/// What the nodes after one whose drain does not end come to, where the caller accepted that it
-/// does not.
+/// Returns a gap for the first node that is never reached because of a hang that the user accepted.
 fn behind_an_accepted_hang(findings: &[Finding], drain: &DrainResult) -> Option<Gap> {
     let accepted =
         findings.iter().any(|finding| finding.accepted) && Verdict::of(findings) != Verdict::Unsafe;
@@ -363,7 +365,7 @@ fn behind_an_accepted_hang(findings: &[Finding], drain: &DrainResult) -> Option<
     Some(Gap::undecided(format!("what draining {} does", next.node), why).decisive())
 }
 
-/// The workloads of which pods are evicted, in words.
+/// Names the workloads that have evicted pods, for use in a message.
 fn evicted(trace: &Trace<'_>) -> String {
     let evicted = |member: &CandidateId| trace.model.removed(&trace.model.candidates[*member]);
     let workloads = trace.model.workloads.iter();

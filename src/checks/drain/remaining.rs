@@ -6,7 +6,7 @@ use crate::simulation::ids::WorkloadId;
 use crate::simulation::model::Workload;
 use crate::simulation::trace::{FinalState, Outcomes, Trace};
 
-/// Pods of a workload that run off the drained nodes at the end.
+/// Counts the workload's pods that are still or again running in this final state.
 pub fn left<'a>(
     trace: &Trace<'a>,
     end: &FinalState<'a>,
@@ -18,7 +18,7 @@ pub fn left<'a>(
     untouched(trace, end, workload, ready_only) + count(back.count())
 }
 
-/// Those of them that the drain does not evict.
+/// Counts the workload's pods that the drain does not evict.
 pub(super) fn untouched(
     trace: &Trace<'_>,
     end: &FinalState<'_>,
@@ -37,13 +37,13 @@ pub(super) fn untouched(
     staying + count(here.count())
 }
 
-/// How many pods of a workload are Ready after the drain.
+/// Returns the range of the workload's Ready pods after the drain.
 pub(super) fn left_ready(trace: &Trace<'_>, workload: WorkloadId) -> Span {
     Span::of(trace.final_states.iter().map(|end| left(trace, end, workload, true)))
 }
 
-/// What a workload is left with, as a clause; nothing for a Job, and where none of its replicas is
-/// missing.
+/// Formats a clause that says how many pods the workload has left. Returns `None` for a Job, or if
+/// no replica is lost.
 fn short_of(
     trace: &Trace<'_>,
     index: WorkloadId,
@@ -60,7 +60,7 @@ fn short_of(
     let before = entry.ready_before;
     Some(match least {
         0 => format!("{name} {} no Ready pod", word("has", "may have")),
-        // Some are missing already.
+        // The workload was already short of replicas before the drain.
         _ if entry.wanted.is_some_and(|wanted| wanted > before) => {
             format!("{name} {} {least} instead of {before} Ready pods", word("has", "may have"))
         }
@@ -68,7 +68,7 @@ fn short_of(
     })
 }
 
-/// The same where a replacement stays Pending for so long.
+/// Formats the message for a workload whose replacement stays Pending. `until` says for how long.
 pub(super) fn left_with(
     trace: &Trace<'_>,
     index: WorkloadId,
@@ -78,7 +78,7 @@ pub(super) fn left_with(
 ) -> String {
     let always_down = trace.final_states.iter().all(|end| end.workload_lows[index].certain == 0);
     match short_of(trace, index, entry, outcomes) {
-        // The outage is certain, and only its length is not.
+        // The outage is certain, but its length is not.
         Some(_)
             if always_down && matches!(left_ready(trace, index), Span { least: 0, most: 1.. }) =>
         {
@@ -92,7 +92,7 @@ pub(super) fn left_with(
     }
 }
 
-/// What a workload is left with, and what becomes of its replacement.
+/// Formats how many pods the workload has left, followed by what happens to its replacement.
 pub(super) fn left_as(
     trace: &Trace<'_>,
     index: WorkloadId,

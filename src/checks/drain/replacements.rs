@@ -1,5 +1,5 @@
-//! What keeps replacements from running: `host-port-collision`, `gpu-capacity-short`,
-//! `volume-pinned`, `replacement-pending`, `replacement-not-running`.
+//! Explains why replacements do not run: `host-port-collision`, `gpu-capacity-short`,
+//! `volume-pinned`, `replacement-pending` and `replacement-not-running`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -84,7 +84,7 @@ pub(super) fn collision(
         ),
         evidence,
         remedy: match entry.ready_before {
-            // It does not become Ready elsewhere either.
+            // No pod was Ready before the drain, so another node would not help.
             0 => Remedy::new(format!("find out why no pod of {name} is Ready")),
             _ => Remedy::new(format!(
                 "after you uncordon {}, delete the pods of {name} that crash-loop",
@@ -104,7 +104,7 @@ pub(super) fn collision(
     }
 }
 
-/// A replacement that lands where it does not run, or not for long.
+/// Describes a replacement that is scheduled on a node where it cannot run, or not for long.
 pub(super) fn not_running(
     context: &Context<'_>,
     index: WorkloadId,
@@ -154,7 +154,7 @@ pub(super) fn not_running(
 const OUT_OF_ORDER: &str =
     "the StatefulSet waits for a pod with a lower ordinal to be Ready (OrderedReady)";
 
-/// Why replacements of a workload are not created.
+/// Lists the reasons why the workload's replacements are not created.
 pub fn not_created_reasons(trace: &Trace<'_>, workload: WorkloadId) -> Vec<String> {
     let mut why = Vec::new();
     for end in &trace.final_states {
@@ -187,7 +187,7 @@ pub fn not_created_reasons(trace: &Trace<'_>, workload: WorkloadId) -> Vec<Strin
     why
 }
 
-/// A replacement that the API server refuses to create.
+/// Describes a replacement that is not created, typically because the API server rejects it.
 pub(super) fn not_created(
     context: &Context<'_>,
     index: WorkloadId,
@@ -212,7 +212,7 @@ pub(super) fn not_created(
     let repaired = refused.iter().find_map(|(end, _, controller)| {
         let unanswered =
             Unanswered::new(trace, end, &trace.model.controllers[*controller].start.creation);
-        // A webhook that only the drain takes down needs no repair.
+        // A webhook that is only down because of the drain needs no repair.
         unanswered
             .repair(context)
             .or_else(|| (!unanswered.hooks.is_empty()).then(|| unanswered.keep()))
@@ -223,7 +223,7 @@ pub(super) fn not_created(
     Applies {
         code: Code::ReplacementNotCreated,
         outcomes,
-        // What no uncordon brings back is lost until somebody acts, however many others run.
+        // A pod that the uncordon does not restore needs intervention, even if others still run.
         own: if entry.ready_before == 0 || for_good { Severity::AtRisk } else { Severity::Info },
         message: remaining::left_as(
             trace,
@@ -273,15 +273,15 @@ pub(super) fn not_created(
     }
 }
 
-/// Whether the pods of a workload are made again by the template of a rollout that has not reached
-/// them.
+/// Returns whether the workload is a StatefulSet in mid-rollout, whose pods may be recreated from
+/// the new template.
 fn rolls_out(context: &Context<'_>, workload: WorkloadId) -> bool {
     let mut owners = context.trace.model.controllers_of(workload).map(|it| &it.owner);
     owners.any(|owner| matches!(owner, Owner::StatefulSet(set) if stateful_set::rolls(set)))
 }
 
-/// How a StatefulSet gets its old template back: pods that its controller waits for by the new one stay
-/// until they are deleted.
+/// Advises rolling back a StatefulSet. Unready pods from the new template must also be deleted,
+/// because an ordered controller keeps waiting for them.
 fn undo_rollout(context: &Context<'_>, key: &WorkloadKey) -> Remedy {
     let set = context.snapshot.stateful_sets.find(&key.namespace, &key.name);
     let ordered = set.filter(|set| stateful_set::ordered(set));
@@ -299,7 +299,7 @@ fn undo_rollout(context: &Context<'_>, key: &WorkloadKey) -> Remedy {
     Remedy::new(format!("{text}. Then check again:")).command(command)
 }
 
-/// The pods that a StatefulSet has made from its new template, and that are not Ready.
+/// Returns the unready pods that the StatefulSet created from its new template.
 fn stuck_pods<'a>(context: &Context<'a>, set: &'a StatefulSet) -> impl Iterator<Item = &'a Pod> {
     context.snapshot.pods.seen_in(&set.metadata.namespace).iter().filter(|pod| {
         pod.metadata.controller().is_some_and(|owner| owner.name == set.metadata.name)
@@ -308,8 +308,8 @@ fn stuck_pods<'a>(context: &Context<'a>, set: &'a StatefulSet) -> impl Iterator<
     })
 }
 
-/// The name of a quota that has no room for one more pod of a controller, and the command that gives it
-/// that.
+/// Returns the name of a ResourceQuota that has no room for another pod of the controller, and the
+/// command that raises it.
 fn raised(
     context: &Context<'_>,
     state: &State<'_>,
@@ -340,7 +340,7 @@ fn raised(
     })
 }
 
-/// The same of a workload as it is before the drain.
+/// Like `raised`, but for any of the workload's controllers in the state before the drain.
 pub(super) fn quota_without_room(
     context: &Context<'_>,
     key: &WorkloadKey,
@@ -358,7 +358,7 @@ pub(super) fn quota_without_room(
         .find_map(|controller| raised(context, &before, controller))
 }
 
-/// How many of the pods that a workload lacks after a drain come back once the nodes are uncordoned.
+/// The share of a workload's missing pods that recover after the uncordon.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Back {
     No,
@@ -366,7 +366,7 @@ enum Back {
     All,
 }
 
-/// The worst and the best case of it, for the replacements that `lacks` picks.
+/// Returns the worst-case and best-case recovery of the replacements that match `lacks`.
 fn back_after_uncordon(
     trace: &Trace<'_>,
     workload: WorkloadId,
@@ -381,7 +381,7 @@ fn back_after_uncordon(
             continue;
         }
         found.extend(trace.after_uncordon(end).iter().map(|way| {
-            // A pod that waited before the drain may take the place of one that the drain evicted.
+            // A pod that was Pending before the drain may take the place of an evicted one.
             match lacking().filter(|(id, _)| returned(way.replacements[*id])).count() {
                 back if back >= lost => Back::All,
                 0 => Back::No,
@@ -393,7 +393,7 @@ fn back_after_uncordon(
     (worst.unwrap_or(Back::All), found.into_iter().max().unwrap_or(Back::All))
 }
 
-/// The drained nodes, as the user uncordons them.
+/// Returns the drained node's name, or "the nodes" if there are several.
 fn uncordoned(trace: &Trace<'_>) -> String {
     match trace.model.nodes.len() {
         1 => trace.model.node_name(0).to_owned(),
@@ -401,7 +401,7 @@ fn uncordoned(trace: &Trace<'_>) -> String {
     }
 }
 
-/// Why a replacement may not come back with the nodes.
+/// Explains why a replacement may stay Pending after the uncordon.
 fn doubt<'a>(trace: &Trace<'a>, end: &FinalState<'a>) -> String {
     let first = trace.after_uncordon(end).iter().flat_map(|way| &way.first);
     let names: Vec<String> = first.cloned().collect();
@@ -420,7 +420,7 @@ pub(super) fn pending_replacement(
 ) -> Applies {
     let trace = context.trace;
     let found = trace.first_pending(index);
-    // What keeps it from becoming Ready may be that it is away itself.
+    // The workload may be unable to become Ready only because it is down itself.
     let unready = trace.model.controllers_of(index).any(|controller| !controller.becomes_ready);
     let (back, best) = back_after_uncordon(
         trace,
@@ -433,11 +433,11 @@ pub(super) fn pending_replacement(
         && found.is_some_and(|(end, position)| end.replacements[position].retry == Retry::Waits);
     let reasons = found.map(|(end, position)| match uncordon {
         true => reasons(trace, end, position),
-        // What a cordon hides is the reason then.
+        // The uncordon does not help, so report the reasons that the cordon would hide.
         false => context.after_uncordon.of(trace, end, position),
     });
     let mut reasons = reasons.unwrap_or_default();
-    // That the drained nodes are cordoned is no news.
+    // Omit the obvious reason that the drained nodes are cordoned.
     let drained = |node: &String| {
         trace.model.placement.index(node).is_some_and(|node| trace.model.nodes.contains(&node))
     };
@@ -453,7 +453,7 @@ pub(super) fn pending_replacement(
     let until_back = context.by.until_back(&context.drained());
     let until = match back {
         _ if flush => "for up to 5 minutes".to_owned(),
-        // Others that wait may take its place.
+        // Other Pending pods may take its place.
         _ if best == Back::All && back < best => {
             format!("{until_back}, or even longer")
         }
@@ -475,7 +475,7 @@ pub(super) fn pending_replacement(
             Code::ReplacementPending
         },
         outcomes,
-        // What no uncordon brings back is lost until somebody acts, however many others run.
+        // A pod that the uncordon does not restore needs intervention, even if others still run.
         own: if uncordon { Severity::Info } else { Severity::AtRisk },
         message: remaining::left_with(trace, index, entry, outcomes, &until),
         evidence: reasons

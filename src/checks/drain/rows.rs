@@ -1,4 +1,4 @@
-//! What becomes of each pod on the drained nodes, as a row.
+//! Builds the eviction table, with one row for each pod on the drained nodes.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -20,11 +20,11 @@ use crate::simulation::trace::{FinalState, Trace};
 use super::replacements;
 use super::unschedulable;
 
-/// The names of nodes: most replacements may go to the same.
+/// Cache of node name lists, since most replacements have the same possible nodes.
 type Names = HashMap<NodeSet, Shared<Vec<String>>>;
 
-/// One row for each pod on the drained nodes; with the nodes that its replacement may go to if they
-/// are `named`.
+/// Builds one row per pod on the drained nodes. With `named`, each row lists the nodes on which the
+/// replacement may be scheduled.
 pub(super) fn rows(trace: &Trace<'_>, named: bool) -> Vec<EvictionRow> {
     let mut names = named.then(Names::new);
     trace
@@ -67,8 +67,8 @@ pub(super) fn rows(trace: &Trace<'_>, named: bool) -> Vec<EvictionRow> {
         .collect()
 }
 
-/// Whether a pod is Terminating for good on some path, and kubectl passes over it wherever it is
-/// not gone.
+/// Returns whether kubectl may skip the pod and leave it Terminating, while the pod is gone in all
+/// other final states.
 fn left_terminating(trace: &Trace<'_>, index: CandidateId) -> bool {
     let fates = || trace.final_states.iter().map(|end| end.fates[index]);
     trace.model.flags.skip_wait_for_delete_timeout > 0
@@ -76,7 +76,8 @@ fn left_terminating(trace: &Trace<'_>, index: CandidateId) -> bool {
         && fates().all(|fate| matches!(fate, PodFate::Terminating(_) | PodFate::Gone(_)))
 }
 
-/// Whether the pods of a pod's workload that are drained with it end alike, counted, on every path.
+/// Returns `Certain` if the controller's pods on this node get the same actions in every final
+/// state, regardless of which pod gets which.
 fn action_certainty(trace: &Trace<'_>, index: CandidateId) -> Certainty {
     let turn = |index: CandidateId| trace.model.candidates[index].turn;
     let alike: Vec<CandidateId> =
@@ -91,7 +92,7 @@ fn action_certainty(trace: &Trace<'_>, index: CandidateId) -> Certainty {
     if counts.all(|other| Some(other) == first) { Certainty::Certain } else { Certainty::Possible }
 }
 
-/// The pods of the same owner that take part, itself among them.
+/// Returns the candidates that share the pod's controller, including the pod itself.
 fn of_its_controller(trace: &Trace<'_>, index: CandidateId) -> impl Iterator<Item = CandidateId> {
     let controller = trace.model.candidates[index].controller;
     let members =
@@ -99,9 +100,11 @@ fn of_its_controller(trace: &Trace<'_>, index: CandidateId) -> impl Iterator<Ite
     members.into_iter().flatten().chain(controller.is_none().then_some(index))
 }
 
-/// The ends, each with the pod whose fate the row of a pod tells. Where a budget lets some of
-/// several alike go, any of them may be the one, such as the leader: the rows tell how many, the
-/// first ones standing for those that go.
+/// Pairs each final state with the pod whose fate this row reports.
+///
+/// If a PDB allows only some of several interchangeable pods to be evicted, any of them may be
+/// chosen, including the leader. The rows therefore show how many are evicted, and the first rows
+/// represent those pods.
 fn fates<'b, 'a>(
     trace: &'b Trace<'a>,
     index: CandidateId,
@@ -120,8 +123,8 @@ fn fates<'b, 'a>(
     fates
 }
 
-/// Whether the same decides how two pods go: a replica with a label of its own may have other budgets
-/// and webhooks.
+/// Returns whether two pods are interchangeable for eviction. Replicas with different labels may
+/// match different PDBs and webhooks.
 fn go_alike(one: &Candidate<'_>, other: &Candidate<'_>) -> bool {
     one.turn == other.turn
         && one.pod.ready() == other.pod.ready()
@@ -132,7 +135,7 @@ fn go_alike(one: &Candidate<'_>, other: &Candidate<'_>) -> bool {
             == (&other.removal.eviction, &other.removal.update, &other.removal.end)
 }
 
-/// What becomes of a pod, in the worst case.
+/// Returns the pod's worst action across all final states.
 pub(super) fn worst_action(trace: &Trace<'_>, index: CandidateId) -> Action {
     let actions = fates(trace, index).into_iter().map(|(end, index)| action(trace, end, index));
     actions.max().unwrap_or(Action::Keep)
@@ -148,7 +151,7 @@ fn action(trace: &Trace<'_>, end: &State<'_>, index: CandidateId) -> Action {
                 PodFate::Gone(_) if trace.model.flags.disable_eviction => Action::Delete,
                 PodFate::Gone(_) => Action::Evict,
                 PodFate::Failed(_) => Action::Fail,
-                // The waiting ended before its eviction was tried again.
+                // The drain timed out before the eviction was retried.
                 PodFate::Here if *outcome == DrainOutcome::Fails => Action::Fail,
                 PodFate::Here | PodFate::Terminating(_) => Action::Stuck,
             }
@@ -196,7 +199,7 @@ fn replacement(
         let (worst, _) = found.iter().find(|(_, outcome)| *outcome == worst)?;
         Some(reasons(trace, end, *worst))
     });
-    // In the order of their names, as nodes are.
+    // The set iterates in node order, which is sorted by name.
     let mut nodes = NodeSet::default();
     for replacement in ends.iter().filter_map(|(end, pod)| trace.replacement(end, *pod)) {
         nodes.add(&replacement.nodes);
@@ -213,7 +216,7 @@ fn replacement(
     }
 }
 
-/// Why it is not known whether a pod is replaced.
+/// Returns the reason if it is unknown whether the pod is replaced.
 fn why_unknown(trace: &Trace<'_>, index: CandidateId) -> Option<String> {
     let candidate = &trace.model.candidates[index];
     let controller = candidate.controller.map(|controller| &trace.model.controllers[controller]);
@@ -231,8 +234,8 @@ fn why_unknown(trace: &Trace<'_>, index: CandidateId) -> Option<String> {
     }
 }
 
-/// What replaces a pod at the end. Of alike pods nobody can tell which one stands for a pod that
-/// was preempted elsewhere.
+/// Returns the pod's possible replacements in this final state. These include the replacements of
+/// preempted siblings, because identical pods cannot be told apart.
 fn replacing(
     trace: &Trace<'_>,
     end: &FinalState<'_>,
@@ -253,7 +256,7 @@ fn worst_of(replacing: &[(ReplacementId, ReplacementOutcome)]) -> ReplacementOut
     replacing.iter().map(|(_, outcome)| *outcome).max().unwrap_or(ReplacementOutcome::None)
 }
 
-/// Why a replacement does not run at the end.
+/// Returns the reasons why a replacement is not running in this final state.
 fn reasons(trace: &Trace<'_>, end: &State<'_>, id: ReplacementId) -> Vec<NodeReason> {
     let replacement = &end.replacements[id];
     match replacement.progress {
@@ -285,8 +288,8 @@ fn reasons(trace: &Trace<'_>, end: &State<'_>, id: ReplacementId) -> Vec<NodeRea
     }
 }
 
-/// The rows of one way to take the unknown where all others agree; where they do not, the
-/// replacement is unknown.
+/// Merges the rows from all assumptions about unknown data. A replacement becomes unknown if they
+/// disagree on its outcome.
 pub(super) fn merged_rows(mut ways: Vec<Vec<EvictionRow>>) -> Vec<EvictionRow> {
     let rows = ways.pop().unwrap_or_default();
     rows.into_iter()

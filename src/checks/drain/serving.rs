@@ -1,5 +1,7 @@
-//! What stops being answered: `webhook-unserved`, `webhook-deadlock`, `webhook-blocks-eviction`,
-//! `apiservice-unserved`, `conversion-webhook-unserved`, `service-unserved`.
+//! Checks for webhooks, APIs and Services that lose their endpoints.
+//!
+//! Reports `webhook-unserved`, `webhook-deadlock`, `webhook-blocks-eviction`,
+//! `apiservice-unserved`, `conversion-webhook-unserved` and `service-unserved`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,23 +23,22 @@ use super::{Check, Context, scalable};
 pub(super) const CHECKS: &[Check] =
     &[webhooks, blocked_evictions, denied_evictions, api_services, conversions, services];
 
-/// How something stops being served.
+/// An outage of a backend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Loss {
-    /// Until when, on the worst path.
+    /// When the outage ends, in the worst case.
     pub until: Until,
-    /// In how many outcomes there is a moment without an answer.
+    /// How often the backend has no ready endpoint at some point.
     pub gap: Outcomes,
-    /// In how many outcomes it is not served again by a replacement that certainly runs off the
-    /// drained nodes.
+    /// How often no replacement is certain to restore the backend outside the drained nodes.
     pub lasting: Outcomes,
-    /// Whether it refuses what would serve it again.
+    /// Whether the outage blocks the replacement that would end it.
     pub deadlock: bool,
-    /// Whether `until` holds on every path.
+    /// Whether `until` is the same in every final state that has an outage.
     pub same: bool,
 }
 
-/// How the drain takes something served; `None` where it stays served, or that cannot be told.
+/// Returns the backend's outage, or `None` if it stays available or its state is unknown.
 pub fn loss(trace: &Trace<'_>, backend: BackendId) -> Option<Loss> {
     let entry = &trace.model.backends[backend];
     if entry.unknown.is_some() {
@@ -64,7 +65,7 @@ pub fn loss(trace: &Trace<'_>, backend: BackendId) -> Option<Loss> {
         .filter(|end| may_be_gone(end))
         .map(|end| until(trace, end, backend))
         .collect();
-    // Whether one that is back on a drained node stays is not sure.
+    // A replacement that returns to a drained node may not stay there.
     let lasting = match (
         trace.outcomes(|end| gone(end) && end.endpoints(&trace.model, backend, false) == 0),
         trace.outcomes(|end| gone(end) && sure_endpoints(trace, end, backend) == 0),
@@ -83,7 +84,7 @@ pub fn loss(trace: &Trace<'_>, backend: BackendId) -> Option<Loss> {
     })
 }
 
-/// Endpoints at the end that certainly stay: on nodes that are not drained.
+/// Counts the final endpoints, excluding replacements that may return to a drained node.
 fn sure_endpoints(trace: &Trace<'_>, end: &State<'_>, backend: BackendId) -> i64 {
     let returning = end
         .replacements
@@ -119,8 +120,8 @@ fn until<'a>(trace: &Trace<'a>, end: &FinalState<'a>, backend: BackendId) -> Unt
     if back { Until::Uncordon } else { Until::Never }
 }
 
-/// Whether a replacement that would serve again is refused, directly or through others, by what it
-/// would serve.
+/// Returns whether the backend's outage blocks its own replacement, directly or through another
+/// backend.
 fn deadlocked(trace: &Trace<'_>, end: &State<'_>, backend: BackendId) -> bool {
     if end.endpoints(&trace.model, backend, false) > 0 {
         return false;
@@ -130,8 +131,8 @@ fn deadlocked(trace: &Trace<'_>, end: &State<'_>, backend: BackendId) -> bool {
         .any(|other| other == backend || refusing(trace, end, other).contains(&backend))
 }
 
-/// What is called, and down, where a replacement that would serve again is created, bound or
-/// reported.
+/// Returns the unavailable webhook backends that block the creation, binding or status update of
+/// this backend's replacements.
 fn refusing(trace: &Trace<'_>, end: &State<'_>, backend: BackendId) -> Vec<BackendId> {
     let mut found = Vec::new();
     for replacement in end.replacements.iter().filter(|replacement| {
@@ -149,7 +150,7 @@ fn refusing(trace: &Trace<'_>, end: &State<'_>, backend: BackendId) -> Vec<Backe
     found
 }
 
-/// The severity of a loss by the table: `briefly` for what may not be missing even for a moment.
+/// Grades an outage. `briefly` marks a backend for which even a short outage is unsafe.
 fn severity(loss: &Loss, briefly: bool) -> (Severity, Certainty) {
     let certainty = loss.gap.certainty().unwrap_or(Certainty::Possible);
     if loss.until == Until::Already {
@@ -185,7 +186,7 @@ fn verb(loss: &Loss, several: bool) -> &'static str {
     }
 }
 
-/// Webhooks by what serves them.
+/// Groups the webhooks by backend.
 fn by_service(context: &Context<'_>) -> BTreeMap<BackendId, Vec<WebhookId>> {
     let mut groups: BTreeMap<BackendId, Vec<WebhookId>> = BTreeMap::new();
     for (index, hook) in context.trace.model.hooks.with_ids() {
@@ -204,7 +205,7 @@ fn service_name(context: &Context<'_>, backend: BackendId) -> String {
     format!("{}/{}", entry.namespace, entry.name)
 }
 
-/// Whether the Service belongs to the install's Kueue or worker.
+/// Returns whether the Service belongs to the installation's Kueue or worker.
 fn ours(context: &Context<'_>, backend: BackendId) -> bool {
     let entry = &context.trace.model.backends[backend];
     context.install.is_some_and(|install| {
@@ -244,7 +245,7 @@ fn endpoints(context: &Context<'_>, backend: BackendId) -> Vec<String> {
     evidence
 }
 
-/// What gives a Service a second endpoint elsewhere.
+/// Advises how to give the backend an endpoint on another node.
 fn more_replicas(context: &Context<'_>, backend: BackendId) -> Remedy {
     let trace = context.trace;
     let entry = &trace.model.backends[backend];
@@ -280,7 +281,7 @@ fn more_replicas(context: &Context<'_>, backend: BackendId) -> Remedy {
         .instead(format!("get a replica of {} Ready on another node", workload.key.name))
 }
 
-/// Admission webhooks.
+/// Reports admission webhooks that lose their endpoints.
 fn webhooks(context: &Context<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for (backend, hooks) in by_service(context) {
@@ -291,8 +292,8 @@ fn webhooks(context: &Context<'_>) -> Vec<Finding> {
     found
 }
 
-/// The webhooks that one backend answers, and no longer does: if they refuse what would serve them
-/// again, that is a finding of its own.
+/// Builds the finding for the webhooks of one unavailable backend, plus a deadlock finding if they
+/// reject that backend's replacement.
 fn unserved_webhooks(
     context: &Context<'_>,
     backend: BackendId,
@@ -381,8 +382,8 @@ fn unserved_webhooks(
     deadlock.into_iter().chain([item]).collect()
 }
 
-/// Whether webhooks may not be missing even for a moment: those of GPUStack, and those that all
-/// pods of some namespace need.
+/// Returns whether even a short outage is unsafe. That applies to GPUStack's webhooks, and to those
+/// that every pod in some namespace must pass.
 fn may_not_pause(
     context: &Context<'_>,
     backend: BackendId,
@@ -398,15 +399,15 @@ fn may_not_pause(
     ours(context, backend) || hooks.iter().any(is_worker) || closed.iter().any(covers_pods)
 }
 
-/// The node of the first endpoint that may go.
+/// Returns the node of the first endpoint that may be removed.
 fn first_node(context: &Context<'_>, backend: BackendId) -> Option<String> {
     let model = &context.trace.model;
     let first = model.backends[backend].candidates.first()?;
     Some(model.node_of(&model.candidates[*first]).to_owned())
 }
 
-/// What replacements may lack for good, as a webhook that fails open injects it, and has no
-/// endpoint when they are created.
+/// Describes an injected container that a replacement may permanently lack, because a fail-open
+/// webhook is down when the pod is created.
 fn created_without(context: &Context<'_>, open: &[WebhookId]) -> Option<String> {
     let model = &context.trace.model;
     model.candidates.iter().filter(|candidate| model.leaves(candidate)).find_map(|candidate| {
@@ -433,7 +434,7 @@ fn containers(spec: &PodSpec) -> Vec<String> {
     all.map(|container| container.name.clone()).collect()
 }
 
-/// Webhooks that are called for the evictions themselves.
+/// Reports webhooks that must admit evictions but are, or become, unavailable.
 fn blocked_evictions(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut groups: BTreeMap<WebhookId, Vec<CandidateId>> = BTreeMap::new();
@@ -453,7 +454,7 @@ fn blocked_evictions(context: &Context<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for (hook, pods) in groups {
         let (failed, names) = given_up(trace, &pods);
-        // Evictions that are sent while the last backend ends may come too late for it.
+        // An eviction sent while the last backend pod is terminating may arrive too late.
         let (severity, certainty) = graded(failed, Severity::Unsafe, Severity::AtRisk)
             .unwrap_or((Severity::AtRisk, Certainty::Possible));
         let configured = &trace.model.hooks[hook].configured;
@@ -485,14 +486,14 @@ fn blocked_evictions(context: &Context<'_>) -> Vec<Finding> {
     found
 }
 
-/// Whether kubectl gives up the eviction of one of the pods, and their names.
+/// Returns how often kubectl gives up on evicting one of the pods, and the pods' names.
 fn given_up(trace: &Trace<'_>, pods: &[CandidateId]) -> (Outcomes, Vec<String>) {
     let failed =
         trace.outcomes(|end| pods.iter().any(|pod| matches!(end.fates[*pod], PodFate::Failed(_))));
     (failed, trace.model.names_of(pods))
 }
 
-/// Policies that may deny evictions; one finding per namespace.
+/// Reports admission policies that may deny evictions, with one finding per namespace.
 fn denied_evictions(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut groups: BTreeMap<&str, Vec<CandidateId>> = BTreeMap::new();
@@ -529,7 +530,7 @@ fn denied_evictions(context: &Context<'_>) -> Vec<Finding> {
     found
 }
 
-/// Aggregated APIs.
+/// Reports aggregated APIs that lose their endpoints.
 fn api_services(context: &Context<'_>) -> Vec<Finding> {
     let apis = context.trace.model.apis.iter();
     lost_by_service(
@@ -542,7 +543,7 @@ fn api_services(context: &Context<'_>) -> Vec<Finding> {
     )
 }
 
-/// Conversion webhooks.
+/// Reports conversion webhooks that lose their endpoints.
 fn conversions(context: &Context<'_>) -> Vec<Finding> {
     let definitions = context.trace.model.conversions.iter();
     lost_by_service(
@@ -554,8 +555,8 @@ fn conversions(context: &Context<'_>) -> Vec<Finding> {
     )
 }
 
-/// One finding for each Service, with the names of all that it answers for; what these are, for one
-/// and for several.
+/// Builds one finding per unavailable Service, naming everything that it serves. `what` holds the
+/// singular and plural description of those objects.
 fn lost_by_service(
     context: &Context<'_>,
     named: impl Iterator<Item = (BackendId, String)>,
@@ -606,7 +607,7 @@ fn lost(
     item
 }
 
-/// Plain Services: information only.
+/// Reports ordinary Services that lose their endpoints. These findings are informational.
 fn services(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut found = Vec::new();
@@ -635,8 +636,7 @@ fn services(context: &Context<'_>) -> Vec<Finding> {
     found
 }
 
-/// The rows of the document: one per webhook configuration, APIService, custom resource and
-/// Service.
+/// Builds one outage row per webhook configuration, APIService, CRD and Service.
 pub fn rows(context: &Context<'_>) -> Vec<UnservedRow> {
     let model = &context.trace.model;
     let mut configurations: BTreeMap<(&str, bool, BackendId), Vec<&Webhook>> = BTreeMap::new();

@@ -1,4 +1,4 @@
-//! Webhooks that a request needs and nothing answers: since when, and what helps.
+//! Explanations and remedies for API requests that are blocked by unavailable webhooks.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use crate::simulation::trace::Trace;
 
 use super::Context;
 
-/// The webhooks of a request that have no ready endpoint at the end.
+/// The webhooks that a request must pass and that have no ready endpoint in a final state.
 pub(super) struct Unanswered<'m, 'a> {
     model: &'m Model<'a>,
     pub(super) hooks: Vec<&'m Hook<'a>>,
@@ -29,7 +29,7 @@ impl<'m, 'a> Unanswered<'m, 'a> {
         names.into_iter().cloned().collect()
     }
 
-    /// One that nothing answered before the drain either, and what should.
+    /// Returns a webhook that was already down before the drain, with its backend.
     fn down_before(&self) -> Option<(&'m Hook<'a>, &'m Backend<'a>)> {
         self.hooks.iter().find_map(|hook| {
             let backend = &self.model.backends[hook.backend?];
@@ -37,7 +37,7 @@ impl<'m, 'a> Unanswered<'m, 'a> {
         })
     }
 
-    /// Since when they are, as the end of a sentence.
+    /// Formats a trailing clause that says when the webhooks are down.
     pub(super) fn since(&self) -> String {
         let names = listed(&self.names());
         match self.down_before() {
@@ -46,7 +46,7 @@ impl<'m, 'a> Unanswered<'m, 'a> {
         }
     }
 
-    /// What helps where nothing answered before the drain either.
+    /// Advises repairing a webhook that was already down before the drain, if there is one.
     pub(super) fn repair(&self, context: &Context<'_>) -> Option<Remedy> {
         let (hook, backend) = self.down_before()?;
         let mut behind = backend.controllers.iter().map(|id| &self.model.controllers[*id]);
@@ -65,12 +65,12 @@ impl<'m, 'a> Unanswered<'m, 'a> {
         Some(Remedy::first(repair).command(pods))
     }
 
-    /// What helps where the drain itself takes away who answers.
+    /// Returns the remedy for webhooks that the drain itself takes down.
     pub(super) fn keep(&self) -> Remedy {
         Remedy::new(format!("keep a pod behind webhook {} on another node", listed(&self.names())))
     }
 
-    /// What helps where the webhook's own pods cannot end without it.
+    /// Returns the remedy for a webhook that blocks the deletion of its own pods.
     pub(super) fn fail_open(&self, context: &Context<'_>) -> Remedy {
         let configured = self.hooks.first().map(|hook| &hook.configured);
         let edit = configured.map(|configured| {

@@ -1,4 +1,4 @@
-//! Why no node takes a replacement that stays Pending.
+//! Explains why a Pending replacement cannot be scheduled on any node.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -10,8 +10,8 @@ use crate::simulation::ids::ReplacementId;
 use crate::simulation::state::{Progress, Retry, State};
 use crate::simulation::trace::{FinalState, Trace};
 
-/// What the filters say against nodes for a replacement that is Pending at the end of a path;
-/// nothing where it is not them that keep it.
+/// Returns the scheduler filters' rejections of a Pending replacement. The list is empty if
+/// something other than the filters keeps it Pending.
 pub fn refusals(trace: &Trace<'_>, end: &State<'_>, index: ReplacementId) -> Vec<Refusal> {
     let replacement = &end.replacements[index];
     let Some(incoming) = end.incoming(&trace.model, index) else {
@@ -32,8 +32,8 @@ pub fn refusals(trace: &Trace<'_>, end: &State<'_>, index: ReplacementId) -> Vec
         .collect()
 }
 
-/// Why nodes do not take Pending replacements even after the uncordon, by final state. One
-/// simulation of the uncordon answers that for all of them.
+/// Cache, keyed by final state, of the reasons why replacements stay Pending after the uncordon.
+/// One simulated uncordon yields the reasons for all replacements in that state.
 #[derive(Debug, Default)]
 pub(super) struct ReasonsAfterUncordon(RefCell<BTreeMap<(usize, ReplacementId), Vec<NodeReason>>>);
 
@@ -56,7 +56,7 @@ impl ReasonsAfterUncordon {
     }
 }
 
-/// Why nodes do not take a replacement that is Pending at the end of a path.
+/// Returns the reasons why a replacement is Pending in this final state, most common first.
 pub fn reasons(trace: &Trace<'_>, end: &State<'_>, index: ReplacementId) -> Vec<NodeReason> {
     let Some(incoming) = end.incoming(&trace.model, index) else {
         return Vec::new();

@@ -1,5 +1,5 @@
-//! Volumes of what is evicted: `volume-detach-wait`, `local-data` of claims, and what
-//! `volume-pinned` says of them.
+//! Volume checks for evicted pods: `volume-detach-wait`, `local-data` for hostPath volumes, and the
+//! evidence and remedy for `volume-pinned`.
 
 use std::collections::BTreeMap;
 
@@ -19,10 +19,10 @@ use super::{Check, Context};
 
 pub(super) const CHECKS: &[Check] = &[detaching, left_behind, directories];
 
-/// Labels that tell where a volume is.
+/// Labels that give a volume's zone.
 const ZONES: [&str; 2] = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
 
-/// What is known of a pod's claims and their volumes, as evidence.
+/// Describes the pod's PVCs and their bound volumes, as evidence.
 pub fn facts(snapshot: &Snapshot, pod: &Occupant<'_>) -> Vec<String> {
     let sources =
         pod.spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
@@ -40,7 +40,7 @@ pub fn facts(snapshot: &Snapshot, pod: &Occupant<'_>) -> Vec<String> {
         .collect()
 }
 
-/// Where a volume can be used, as its labels and node affinity say.
+/// Describes where a volume can be used, according to its labels and node affinity.
 fn place(volume: &PersistentVolume) -> String {
     let terms = volume
         .spec
@@ -63,7 +63,7 @@ fn place(volume: &PersistentVolume) -> String {
     }
 }
 
-/// What helps against a volume that keeps a replacement Pending.
+/// Returns the remedy for a volume that keeps a replacement Pending.
 pub fn remedy(context: &Context<'_>, entry: &Workload<'_>, uncordon: bool) -> Remedy {
     let model = &context.trace.model;
     let namespace = &entry.key.namespace;
@@ -87,7 +87,7 @@ pub fn remedy(context: &Context<'_>, entry: &Workload<'_>, uncordon: bool) -> Re
         .command(context.kubectl.line(["describe", "persistentvolumeclaims", "-n", namespace]))
 }
 
-/// A claim that one pod at a time may use, and a pod of another workload that does.
+/// Returns the names of a `ReadWriteOncePod` PVC of the workload and of another pod that uses it.
 fn for_one_pod<'a>(context: &Context<'a>, entry: &Workload<'_>) -> Option<(&'a str, &'a str)> {
     let (snapshot, model) = (context.snapshot, &context.trace.model);
     let members: Vec<&Pod> = entry.members.iter().map(|id| model.candidates[*id].pod).collect();
@@ -104,7 +104,7 @@ fn for_one_pod<'a>(context: &Context<'a>, entry: &Workload<'_>) -> Option<(&'a s
     })
 }
 
-/// Volumes that must leave the drained node before a replacement starts elsewhere.
+/// Reports volumes that must detach from the drained node before a replacement can start elsewhere.
 fn detaching(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut found: BTreeMap<(&str, &str), Finding> = BTreeMap::new();
@@ -123,14 +123,14 @@ fn detaching(context: &Context<'_>) -> Vec<Finding> {
     found.into_values().collect()
 }
 
-/// The names of a pod's claims.
+/// Returns the names of the pod's PVCs.
 fn claims(pod: &Pod) -> impl Iterator<Item = &str> {
     let sources =
         pod.spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
     sources.map(|source| source.claim_name.as_str())
 }
 
-/// The volume of a claim that only one node at a time can use, where it is attached to the pod's.
+/// Builds the finding for a PVC whose single-node volume is, or may be, attached to the pod's node.
 fn detached(
     context: &Context<'_>,
     candidate: &Candidate<'_>,
@@ -194,7 +194,7 @@ fn detached(
     )
 }
 
-/// The names of the other pods of a node that use a pod's claim.
+/// Returns the names of the other pods on `node` that use the PVC.
 fn sharing(snapshot: &Snapshot, pod: &Pod, node: &str, claim: &str) -> Vec<String> {
     let others = snapshot.pods.seen().iter().filter(|other| {
         !std::ptr::eq(*other, pod)
@@ -206,9 +206,9 @@ fn sharing(snapshot: &Snapshot, pod: &Pod, node: &str, claim: &str) -> Vec<Strin
     others.map(|other| other.metadata.name.clone()).collect()
 }
 
-/// Volumes that are a directory of whichever node their pod is on: the replacement finds another
-/// one elsewhere. Whether that is the same, as on a file system that all nodes share, no object
-/// tells.
+/// Reports PVCs backed by a hostPath volume, whose data stays behind when the pod moves.
+///
+/// The directory might be on a shared file system, but no API object says so.
 fn left_behind(context: &Context<'_>) -> Vec<Finding> {
     let (snapshot, trace) = (context.snapshot, context.trace);
     let mut found: BTreeMap<(&str, &str), Finding> = BTreeMap::new();
@@ -262,7 +262,7 @@ fn left_behind(context: &Context<'_>) -> Vec<Finding> {
     found.into_values().collect()
 }
 
-/// The same of workloads that name a directory of the node themselves: one finding for each.
+/// Reports workloads that keep data directly in a hostPath volume, with one finding per workload.
 fn directories(context: &Context<'_>) -> Vec<Finding> {
     let model = &context.trace.model;
     let mut found: BTreeMap<WorkloadId, Finding> = BTreeMap::new();
@@ -276,7 +276,7 @@ fn directories(context: &Context<'_>) -> Vec<Finding> {
             continue;
         }
         let (key, node) = (&model.workloads[workload].key, model.node_of(candidate));
-        // Others mostly keep a cache there, or read what every node has.
+        // Other kinds mostly use a hostPath as a cache, or to read files that every node has.
         let severity = if key.kind == "StatefulSet" { Severity::AtRisk } else { Severity::Info };
         let item = finding(
             Code::LocalData,
@@ -297,7 +297,7 @@ fn directories(context: &Context<'_>) -> Vec<Finding> {
     found.into_values().collect()
 }
 
-/// Whether the replacement of a candidate lands on another node.
+/// Returns how often the pod's replacement is scheduled on another node.
 fn moves(context: &Context<'_>, index: CandidateId) -> Outcomes {
     let trace = context.trace;
     let from = trace.model.candidates[index].node;

@@ -1,8 +1,8 @@
-//! Pods that GPUStack's workers keep off their nodes, by a label that many applications use.
+//! Explains replacements that are repelled by the anti-affinity of GPUStack's workers.
 //!
 //! Each worker has a required anti-affinity against `app.kubernetes.io/component: worker` in all
-//! namespaces (`templates/worker-daemonset.yaml` of GPUStack's chart), which the scheduler holds
-//! against new pods, too.
+//! namespaces (`templates/worker-daemonset.yaml` in GPUStack's chart). Many applications use that
+//! label, and the scheduler also enforces the rule against incoming pods.
 
 use crate::cluster::objects::{DaemonSet, StringMap};
 use crate::document::drained_by::THE_NODE;
@@ -15,8 +15,7 @@ use crate::simulation::model::Workload;
 use super::Context;
 use super::issue::Applies;
 
-/// Adds to a replacement that pods keep off their nodes that these are GPUStack's workers, where
-/// they are.
+/// Updates a Pending replacement's message, evidence and remedy if GPUStack's workers repel it.
 pub(super) fn explain(
     context: &Context<'_>,
     index: WorkloadId,
@@ -92,7 +91,7 @@ fn is_workers(set: &DaemonSet) -> bool {
         || template.spec.containers.iter().any(|container| container.name == "gpustack-worker")
 }
 
-/// Whether a worker's DaemonSet wants a pod on the node.
+/// Returns whether the DaemonSet's `nodeSelector` matches the node.
 fn fits(context: &Context<'_>, set: &DaemonSet, node: &str) -> bool {
     let wanted = &set.spec.template.spec.node_selector;
     context.snapshot.nodes.find("", node).is_some_and(|node| {

@@ -1,8 +1,9 @@
-//! What the drain takes from each workload: `host-port-collision`, `gpu-capacity-short`,
-//! `volume-pinned`, `replacement-*`, `leader-without-standby`, `single-replica`,
+//! Reports each workload's loss of pods: `host-port-collision`, `gpu-capacity-short`,
+//! `volume-pinned`, `replacement-*`, `leader-without-standby`, `single-replica` and
 //! `replica-never-ready`.
 //!
-//! Of one workload's loss only the first of these carries the severity; the others are information.
+//! Only a workload's first finding carries the severity of the loss. The others keep their own
+//! severity, which is often informational.
 
 use crate::checks::{finding, graded, object};
 use crate::document::codes::Code;
@@ -23,8 +24,8 @@ use super::{Check, Context, operators, preemption};
 
 pub(super) const CHECKS: &[Check] = &[losses];
 
-/// Whether a replacement of a workload waits behind a gate, or is back on the drained node: that
-/// may be all that is needed, or not.
+/// Returns whether a replacement is gated but schedulable, or is Ready on the drained node again.
+/// Either may or may not restore the workload.
 fn may_return<'a>(trace: &Trace<'a>, end: &FinalState<'a>, workload: WorkloadId) -> bool {
     end.replacements_of(workload).any(|(position, replacement)| {
         let admissible =
@@ -33,8 +34,10 @@ fn may_return<'a>(trace: &Trace<'a>, end: &FinalState<'a>, workload: WorkloadId)
     })
 }
 
-/// Whether some workload ends without a ready replica, or with one of several, on every path: then
-/// each that may be the one is as bad as if it were certain.
+/// Whether every final state leaves some workload with no Ready replica (`gone`), or with at most
+/// one of several (`one`).
+///
+/// If so, each workload that may be the affected one is graded as if its loss were certain.
 struct OneOfThem {
     gone: bool,
     one: bool,
@@ -43,7 +46,7 @@ struct OneOfThem {
 impl OneOfThem {
     fn new(context: &Context<'_>) -> Self {
         let trace = context.trace;
-        // On the only path everything is certain.
+        // With a single final state or workload, the ordinary grading is already exact.
         if trace.final_states.len() < 2 || trace.model.workloads.len() < 2 {
             return Self { gone: false, one: false };
         }
@@ -54,7 +57,7 @@ impl OneOfThem {
         }
     }
 
-    /// As [`graded`].
+    /// Like [`graded`], but gives a possible outcome the `certain` severity if `always` is set.
     fn graded(
         outcomes: Outcomes,
         always: bool,
@@ -68,7 +71,7 @@ impl OneOfThem {
     }
 }
 
-/// Whether a workload matters to those that it serves.
+/// Returns whether losing the workload's pods interrupts a service.
 fn serves(context: &Context<'_>, entry: &Workload<'_>) -> bool {
     let component = context.component(&entry.key.kind, &entry.key.namespace, &entry.key.name);
     component.is_none_or(|id| id.info().loss == Loss::Served)
@@ -77,8 +80,8 @@ fn serves(context: &Context<'_>, entry: &Workload<'_>) -> bool {
         && entry.key.kind != "Job"
 }
 
-/// Whether on every path one of the workloads that had `least` Ready pods or more is left with
-/// `most` or fewer.
+/// Returns whether, in every final state, a workload that had at least `least` Ready pods is left
+/// with at most `most`.
 fn one_always_left_with(
     trace: &Trace<'_>,
     workloads: &[WorkloadId],
@@ -95,7 +98,7 @@ fn one_always_left_with(
     always == Outcomes::Always
 }
 
-/// What a workload loses, by the rows of the severity table.
+/// Grades a workload's loss of pods, taking the worst of the rules that apply.
 fn severity(
     context: &Context<'_>,
     index: WorkloadId,
@@ -162,7 +165,7 @@ fn severity(
     }
 }
 
-/// The losses of all workloads.
+/// Reports the losses of all workloads.
 fn losses(context: &Context<'_>) -> Vec<Finding> {
     let leaders = leaders::leaders(context);
     let of_them = OneOfThem::new(context);
@@ -170,7 +173,7 @@ fn losses(context: &Context<'_>) -> Vec<Finding> {
     workloads.flat_map(|(index, entry)| lost(context, index, entry, &leaders, &of_them)).collect()
 }
 
-/// The losses of a workload.
+/// Builds the findings for one workload.
 fn lost(
     context: &Context<'_>,
     index: WorkloadId,
@@ -185,7 +188,7 @@ fn lost(
     if controllers.clone().all(is_told_elsewhere) {
         return last_of_a_custom_resource(context, index, entry).into_iter().collect();
     }
-    // Jobs have a row of their own, but for pods that do not run.
+    // Jobs are reported in `jobs.rs`, except when their replacements do not run.
     let job = controllers.all(|controller| matches!(controller.owner, Owner::Job(_)));
     let component = context.component(&entry.key.kind, &entry.key.namespace, &entry.key.name);
     let loss = severity(context, index, entry, component, of_them).filter(|_| !job);
@@ -196,8 +199,8 @@ fn lost(
         if job && !stops_a_job(applies.code) {
             continue;
         }
-        // The first to apply carries how bad the loss is. What it says itself may be less certain
-        // than the loss.
+        // The first issue carries the loss's severity, but may be less certain than the loss
+        // itself.
         let carries = loss.filter(|_| !carried);
         carried |= carries.is_some() || applies.own > Severity::Info;
         let own = match applies.outcomes {
@@ -210,7 +213,7 @@ fn lost(
     found
 }
 
-/// Whether a pod of a workload goes on some path, or its node is drained.
+/// Returns whether the workload has a pod on a drained node, or one that may be preempted.
 fn is_touched(trace: &Trace<'_>, entry: &Workload<'_>) -> bool {
     entry.members.iter().any(|candidate| {
         let victim = trace.model.candidates[*candidate].victim;
@@ -218,22 +221,21 @@ fn is_touched(trace: &Trace<'_>, entry: &Workload<'_>) -> bool {
     })
 }
 
-/// Whether GPUStack made the pods of a workload: what becomes of its models has findings of its
-/// own.
+/// Returns whether GPUStack created the workload's pods. Models are reported in `models.rs`.
 fn is_model(trace: &Trace<'_>, entry: &Workload<'_>) -> bool {
     let mut members = entry.members.iter().map(|member| trace.model.candidates[*member].pod);
     members.any(models::is_made_by_gpustack)
 }
 
-/// Whether other findings tell of the pods of a controller: those that nothing recreates, and those
-/// of owners that are not known.
+/// Returns whether other checks cover the controller's pods, because nothing recreates them or
+/// their owner is unknown.
 fn is_told_elsewhere(controller: &Controller<'_>) -> bool {
     matches!(controller.owner, Owner::Gone(_) | Owner::DaemonSet(_))
         || matches!(controller.owner, Owner::Custom(_)) && controller.unknown
         || controller.owner.terminating()
 }
 
-/// What applies to a workload, as a finding.
+/// Converts a workload's issue into a finding.
 fn told(
     context: &Context<'_>,
     index: WorkloadId,
@@ -270,8 +272,8 @@ fn told(
     item
 }
 
-/// The last ready pod of a custom resource whose controller is not known: that it goes is certain,
-/// that it comes back is not.
+/// Reports the loss of the last Ready pod of a custom resource with an unknown controller, or of a
+/// Service in front of it. The eviction is certain, but a replacement is not.
 fn last_of_a_custom_resource(
     context: &Context<'_>,
     index: WorkloadId,
@@ -321,7 +323,7 @@ fn last_of_a_custom_resource(
     Some(item)
 }
 
-/// A Service without a ready endpoint at some moment, which pods of the workload were behind.
+/// Returns a Service backed by the workload that may have no ready endpoint at some point.
 fn last_behind(context: &Context<'_>, workload: WorkloadId) -> Option<String> {
     let trace = context.trace;
     let model = &trace.model;
@@ -334,7 +336,7 @@ fn last_behind(context: &Context<'_>, workload: WorkloadId) -> Option<String> {
     Some(format!("{}/{}", model.backends[backend].namespace, model.backends[backend].name))
 }
 
-/// What keeps a Job from starting over.
+/// Returns whether the finding code means that a Job cannot restart.
 fn stops_a_job(code: Code) -> bool {
     matches!(
         code,
@@ -352,7 +354,7 @@ fn first_node(trace: &Trace<'_>, workload: WorkloadId) -> Option<String> {
     Some(trace.model.node_of(&trace.model.candidates[*first]).to_owned())
 }
 
-/// The sentence that says why a workload loses pods, where its message does not.
+/// Returns a sentence that gives the cause of the loss, for codes whose message does not.
 fn cause(code: Code, certainty: Certainty) -> &'static str {
     match (code, certainty) {
         (Code::ReplacementPending, Certainty::Certain) => "its replacement stays Pending. ",
