@@ -1,6 +1,6 @@
-//! What the loss of one node does to workloads with accelerators, and what is wrong with their
-//! autoscalers: `gpu-capacity-short`, `hpa-metric-unsupported`, `hpa-version-removed`,
-//! `hpa-min-one`, `hpa-target-missing`.
+//! Checks how losing a node affects workloads that use accelerators, and checks autoscalers:
+//! `gpu-capacity-short`, `hpa-metric-unsupported`, `hpa-version-removed`, `hpa-min-one`,
+//! `hpa-target-missing`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,14 +28,14 @@ use super::assessed::{Request, header, view};
 use super::drain::preflight;
 use super::{finding, listed, object};
 
-/// How busy GPUs are, as DCGM's exporter and prometheus-adapter serve it.
+/// HPA metric for GPU utilization, as served by the DCGM exporter through prometheus-adapter.
 const SERVED: &str = r#"{"type":"Pods","pods":{"metric":{"name":"DCGM_FI_DEV_GPU_UTIL"},"target":{"type":"AverageValue","averageValue":"80"}}}"#;
 
-/// Shows the accelerators of these nodes, or of all, and who would lose them.
+/// Reports the accelerators on `nodes` (all nodes if empty) and the workloads that depend on them.
 pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &Request) -> AcceleratorStatus {
     let mut gaps = BTreeSet::new();
     let offers = |node: &Node| node.status.allocatable.keys().any(|name| is_accelerator(name));
-    // Where no node has any, no pod uses one.
+    // If no node has accelerators, no pod uses one, so an unread pod list does not matter.
     let unread = match snapshot.nodes.all() {
         Ok(nodes) if !nodes.iter().any(offers) => None,
         Ok(_) => snapshot.pods.all().err(),
@@ -78,14 +78,14 @@ pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &Request) -> Accel
     view(header, rows, found, &gaps, &about, request)
 }
 
-/// What of a pod's requests are accelerators.
+/// Returns the pod's accelerator requests.
 fn asks(pod: &Pod) -> BTreeMap<String, i64> {
     let all = requests(&pod.spec);
     all.into_iter().filter(|(name, count)| *count > 0 && is_accelerator(name)).collect()
 }
 
-/// Who uses accelerators on a node, and where that goes if the node is lost: as a drain would have
-/// it.
+/// Returns the workloads that use accelerators on `node`, and whether they fit elsewhere according
+/// to a simulated drain. Adds a finding to `found` for each one that does not.
 fn users(
     snapshot: &Snapshot,
     before: &Before<'_>,
@@ -96,7 +96,7 @@ fn users(
     let pods = snapshot.pods.seen_on(node).filter(|pod| !pod.finished());
     let users: Vec<(&Pod, BTreeMap<String, i64>)> = pods
         .map(|pod| (pod, asks(pod)))
-        // Newer releases of GPUStack give their models accelerators that Kubernetes does not see.
+        // Newer GPUStack releases assign accelerators to models without Kubernetes seeing it.
         .filter(|(pod, asks)| !asks.is_empty() || models::of(pod).is_some())
         .collect();
     if users.is_empty() {
@@ -115,7 +115,7 @@ fn users(
         namespace: None,
     };
     let fates = preflight::evictions(before, &question);
-    // With how many pods of each find no room.
+    // Each row is paired with the number of its pods that fit nowhere else.
     let mut rows: BTreeMap<(String, String, String), (AcceleratorWorkload, usize)> =
         BTreeMap::new();
     for (pod, asks) in users {
@@ -180,7 +180,8 @@ fn users(
     rows.into_values().map(|(row, _)| row).collect()
 }
 
-/// What other nodes have free of it, the most first. It is never added up: a pod runs on one node.
+/// Describes the free accelerators on other nodes, most first. They are not summed, because a pod
+/// has to fit on one node.
 fn elsewhere(snapshot: &Snapshot, node: &str, asks: &BTreeMap<String, i64>) -> Vec<String> {
     let placement = Placement::new(snapshot);
     let others = placement.nodes().filter(|other| other.name() != node);
@@ -206,8 +207,8 @@ fn elsewhere(snapshot: &Snapshot, node: &str, asks: &BTreeMap<String, i64>) -> V
     }
 }
 
-/// Whether GPUStack's server, which moves the models of a node that is away for 5 minutes, finds
-/// another one for it: a node with a worker, cordoned or not.
+/// Returns whether the model fits on another node. The GPUStack server moves models after their
+/// node has been away for 5 minutes, to any node with a worker, even a cordoned one.
 fn room_for_model(snapshot: &Snapshot, pod: &Pod, asks: &BTreeMap<String, i64>) -> &'static str {
     let placement = Placement::new(snapshot);
     let mut others = placement.nodes().filter(|node| {
@@ -227,7 +228,7 @@ fn room_for_model(snapshot: &Snapshot, pod: &Pod, asks: &BTreeMap<String, i64>) 
     }
 }
 
-/// What the loss of a pod ends.
+/// Describes what is interrupted when the pod is lost.
 fn ends(snapshot: &Snapshot, pod: &Pod) -> String {
     if models::of(pod).is_some() {
         let elsewhere = models::elsewhere(snapshot, pod, &[pod.node().unwrap_or_default()]);
@@ -255,19 +256,19 @@ fn ends(snapshot: &Snapshot, pod: &Pod) -> String {
     }
 }
 
-/// What is wrong with autoscalers.
+/// Checks every HorizontalPodAutoscaler.
 pub(super) fn autoscalers(snapshot: &Snapshot, kubectl: &Kubectl) -> Vec<Finding> {
     let found = snapshot.autoscalers.seen().iter();
     found.flat_map(|scaler| autoscaler(snapshot, scaler, kubectl)).collect()
 }
 
-/// What is to change of an autoscaler, as JSON patches.
+/// JSON patch operations that fix an autoscaler.
 struct Corrections<'a> {
-    /// The first resource metric that nothing serves.
+    /// The first resource metric other than CPU and memory, which the metrics API does not serve.
     unserved: Option<&'a str>,
-    /// One that is served in the place of such metrics.
+    /// Operations that replace the unserved metrics with one that is served.
     metrics: Vec<String>,
-    /// A second replica, where accelerators are used.
+    /// Operation that raises `minReplicas` to 2, if the target uses accelerators.
     replicas: Vec<String>,
 }
 
@@ -282,7 +283,7 @@ impl<'a> Corrections<'a> {
             .enumerate()
             .filter(|(_, name)| !matches!(*name, "" | "cpu" | "memory"))
             .collect();
-        // From the last on: the others keep their places.
+        // Patch in reverse order, so that a removal does not shift the remaining indexes.
         let changed = unserved.iter().enumerate().rev().map(|(index, (place, _))| match index {
             0 => format!(r#"{{"op":"replace","path":"/spec/metrics/{place}","value":{SERVED}}}"#),
             _ => format!(r#"{{"op":"remove","path":"/spec/metrics/{place}"}}"#),

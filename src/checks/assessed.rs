@@ -1,4 +1,5 @@
-//! What every document has: its header, accepted findings, and what was not assessed.
+//! Parts shared by all result documents: the header, accepted findings, and the checks that were
+//! not assessed.
 
 use std::collections::BTreeSet;
 
@@ -19,27 +20,27 @@ use crate::kubernetes::versions;
 
 use super::{finding, object};
 
-/// What a view is asked.
+/// Options shared by the read-only views, such as `placement` and `pdb`.
 #[derive(Clone, Debug)]
 pub struct Request {
-    /// Accepted findings.
+    /// Findings that the user accepted with `--accept`.
     pub accept: Vec<Accepted>,
-    /// How the user reaches the cluster.
+    /// Builder for suggested kubectl commands, with the user's connection flags.
     pub kubectl: Kubectl,
-    /// Whether it is about the whole cluster, and not only about GPUStack.
+    /// Whether to check the whole cluster rather than only GPUStack.
     pub all: bool,
-    /// Namespace that the user named.
+    /// The namespace that the user specified.
     pub namespace: Option<String>,
 }
 
-/// What is missing where no install was found because its Deployments could not be looked for: all
-/// that its components would have told.
+/// Returns a gap if no install was found and Deployments could not be listed, because GPUStack may
+/// then be installed with none of its components checked.
 pub fn no_install(snapshot: &Snapshot, install: Option<&Install<'_>>) -> Option<Gap> {
     let missing = snapshot.deployments.all().err().filter(|_| install.is_none())?;
     Some(Gap::unread("which components of GPUStack there are", &missing).decisive())
 }
 
-/// A cluster without GPUStack.
+/// Builds the informational finding for a cluster without GPUStack.
 pub fn install_not_found() -> Finding {
     finding(
         Code::InstallNotFound,
@@ -53,18 +54,19 @@ pub fn install_not_found() -> Finding {
     .fix(Remedy::new("if it is installed, name it with --release and -n"))
 }
 
-/// Something that was not read or cannot be decided, told once, whatever hangs on it.
+/// A group of gaps with the same cause, reported once however many checks it affects.
 #[derive(Clone, Debug)]
 pub struct Told {
-    /// One of the gaps that it stands for.
+    /// A representative gap of the group.
     gap: Gap,
-    /// What a document says of it.
+    /// The group's entry in the document.
     entry: NotAssessed,
 }
 
 impl Told {
-    /// Of each missing list, and of each other reason, one; `all` of them affect the verdict where
-    /// taking them one way or the other gives another.
+    /// Groups gaps by the list that was not read, or else by reason. Setting `all` marks every
+    /// group as affecting the verdict, for when optimistic and pessimistic assumptions give
+    /// different verdicts.
     pub fn of(gaps: &BTreeSet<Gap>, all: bool) -> Vec<Self> {
         let mut groups: Vec<Vec<&Gap>> = Vec::new();
         for gap in gaps {
@@ -103,12 +105,12 @@ impl Told {
         Some(Self { gap, entry })
     }
 
-    /// What a document says of them.
+    /// Returns the document entries of these groups.
     pub fn entries(told: &[Self]) -> Vec<NotAssessed> {
         told.iter().map(|told| told.entry.clone()).collect()
     }
 
-    /// What has to hold so that none of them changes the answer.
+    /// Returns the conditions under which none of the gaps changes the verdict.
     pub fn conditions(told: &[Self], evicted: &str) -> Vec<String> {
         let mut what: Vec<String> = Vec::new();
         for told in told.iter().filter(|told| told.entry.affects_verdict) {
@@ -121,7 +123,7 @@ impl Told {
     }
 }
 
-/// Whether two gaps have one cause: the same list was not read, or the same reason is given.
+/// Returns whether two gaps have the same cause: the same unread list, or the same reason.
 fn alike(one: &Gap, other: &Gap) -> bool {
     let namespace = |missing: &NotRead| match &missing.scope {
         Scope::Namespace(namespace) => Some(namespace.clone()),
@@ -138,8 +140,9 @@ fn alike(one: &Gap, other: &Gap) -> bool {
     }
 }
 
-/// The findings of a view with those that say what was not assessed, worst first, what was not, and
-/// what the answer is if that changes nothing.
+/// Adds `not-assessed` findings, marks accepted findings and sorts worst first. Also returns the
+/// not-assessed entries and, if the verdict is unknown, the verdict that holds if they are
+/// harmless.
 pub fn conclude(
     mut findings: Vec<Finding>,
     gaps: &BTreeSet<Gap>,
@@ -157,7 +160,7 @@ pub fn conclude(
     (findings, Told::entries(&told), provided)
 }
 
-/// The document of a view.
+/// Assembles a view's document from its rows, findings and gaps.
 pub fn view<T>(
     header: Header,
     rows: T,
@@ -171,7 +174,7 @@ pub fn view<T>(
     View { header, verdict, findings, rows, not_assessed }
 }
 
-/// What every document starts with.
+/// Builds the header that every document starts with.
 pub fn header(kind: &'static str, snapshot: &Snapshot, install: Option<&Install<'_>>) -> Header {
     Header {
         api_version: API_VERSION,
@@ -197,7 +200,7 @@ pub fn header(kind: &'static str, snapshot: &Snapshot, install: Option<&Install<
     }
 }
 
-/// That a server newer than all that were tried keeps to their rules.
+/// Returns the assumption that a server newer than any tested version behaves like the newest one.
 fn newer_server(snapshot: &Snapshot) -> Option<Assumed> {
     let newer = versions::newer_than_tested(snapshot)?;
     Some(Assumed {
@@ -207,7 +210,7 @@ fn newer_server(snapshot: &Snapshot) -> Option<Assumed> {
     })
 }
 
-/// Worst first; then by code and object.
+/// Sorts findings worst first, then by code, object and node.
 pub fn sort(findings: &mut [Finding]) {
     findings.sort_by(|a, b| {
         (b.severity, a.code.as_str(), &a.object, &a.node).cmp(&(
@@ -219,7 +222,7 @@ pub fn sort(findings: &mut [Finding]) {
     });
 }
 
-/// The right that would have made a list readable.
+/// Returns the RBAC permission that was missing, if listing was forbidden.
 pub fn missing_right(missing: &NotRead) -> Option<MissingRight> {
     if missing.reason != Reason::Forbidden {
         return None;
@@ -236,7 +239,7 @@ pub fn missing_right(missing: &NotRead) -> Option<MissingRight> {
     })
 }
 
-/// One `not-assessed` finding for each thing that affects the verdict.
+/// Builds the `not-assessed` findings for the gaps that affect the verdict.
 pub fn unknowns(told: &[Told], about: &ObjectRef, kubectl: &Kubectl) -> Vec<Finding> {
     let not_captured = |told: &&Told| {
         told.gap.missing.as_ref().is_some_and(|missing| {
@@ -262,9 +265,10 @@ pub fn unknowns(told: &[Told], about: &ObjectRef, kubectl: &Kubectl) -> Vec<Find
     captured.into_iter().chain(others).collect()
 }
 
-/// What files do not hold: one capture has all of it.
+/// Builds a single finding for everything missing from the input files, because one new snapshot
+/// supplies all of it.
 fn to_capture(absent: &[&NotAssessed], about: &ObjectRef, kubectl: &Kubectl) -> Finding {
-    // One part may lack several things.
+    // One check can lack several lists, so name each check only once.
     let mut seen = BTreeSet::new();
     let what =
         Vec::from_iter(absent.iter().map(|it| &it.what).filter(|it| seen.insert(*it)).cloned());
@@ -283,7 +287,7 @@ fn to_capture(absent: &[&NotAssessed], about: &ObjectRef, kubectl: &Kubectl) -> 
     item
 }
 
-/// What could not be read or decided otherwise.
+/// Builds the finding for a gap that is not caused by incomplete input files.
 fn unknown(told: &Told, about: &ObjectRef, kubectl: &Kubectl) -> Finding {
     let Told { gap, entry } = told;
     let mut item = finding(

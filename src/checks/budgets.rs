@@ -1,5 +1,4 @@
-//! What findings about disruption budgets share, whether a drain meets them or they are wrong
-//! before any.
+//! PodDisruptionBudget findings and helpers shared by the drain checks and the standing checks.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -16,7 +15,7 @@ use crate::kubernetes::eviction;
 
 use super::{finding, listed, object};
 
-/// What a budget asks for, as its spec says it.
+/// Formats the PDB's `minAvailable` or `maxUnavailable` as written in its spec.
 pub fn demand(budget: &PodDisruptionBudget) -> String {
     match (&budget.spec.max_unavailable, &budget.spec.min_available) {
         (Some(share), _) => format!("maxUnavailable {share}"),
@@ -25,7 +24,7 @@ pub fn demand(budget: &PodDisruptionBudget) -> String {
     }
 }
 
-/// A finding about a budget.
+/// Builds a finding about a PDB.
 pub fn about(
     budget: &PodDisruptionBudget,
     code: Code,
@@ -38,17 +37,18 @@ pub fn about(
     finding(code, severity, certainty, object, message)
 }
 
-/// The command that does something with a budget.
+/// Builds the command `kubectl VERB pdb NAME -n NAMESPACE`, followed by `rest`.
 pub fn line(kubectl: &Kubectl, verb: &str, budget: &PodDisruptionBudget, rest: &[&str]) -> String {
     let meta = &budget.metadata;
     let words = [verb, "pdb", &meta.name, "-n", &meta.namespace];
     kubectl.line(words.into_iter().chain(rest.iter().copied()))
 }
 
-/// How bad a finding is, and how certain.
+/// The severity and certainty of a finding.
 pub type Grade = (Severity, Certainty);
 
-/// `pdb-status-uncomputable`. With a `minAvailable` of `keep` it would allow an eviction.
+/// Builds a `pdb-status-uncomputable` finding. `keep` is the `minAvailable` to suggest so that the
+/// PDB allows an eviction.
 pub fn uncomputable(
     kubectl: &Kubectl,
     budget: &PodDisruptionBudget,
@@ -70,7 +70,7 @@ pub fn uncomputable(
         )))
 }
 
-/// `pdb-overlap` of the budgets with these names, of which there are at least two.
+/// Builds a `pdb-overlap` finding. `names` must hold at least two PDBs.
 pub fn overlap(
     snapshot: &Snapshot,
     kubectl: &Kubectl,
@@ -95,7 +95,8 @@ pub fn overlap(
     .fix(keep_one(snapshot, kubectl, namespace, names))
 }
 
-/// Keeps the budget that can allow an eviction and protects the most pods.
+/// Suggests deleting all but one PDB. Prefers to keep one that can allow an eviction, then the one
+/// that protects the most pods.
 fn keep_one(snapshot: &Snapshot, kubectl: &Kubectl, namespace: &str, names: &[String]) -> Remedy {
     let budgets =
         Vec::from_iter(names.iter().filter_map(|name| snapshot.budgets.find(namespace, name)));
@@ -117,7 +118,7 @@ fn keep_one(snapshot: &Snapshot, kubectl: &Kubectl, namespace: &str, names: &[St
         .command(kubectl.line([&["delete", "pdb"], &deleted[..], &["-n", namespace]].concat()))
 }
 
-/// `pdb-stale`.
+/// Builds a `pdb-stale` finding.
 pub fn stale(kubectl: &Kubectl, budget: &PodDisruptionBudget, certainty: Certainty) -> Finding {
     let (meta, seen) = (&budget.metadata, budget.status.observed_generation);
     let message =

@@ -1,4 +1,4 @@
-//! What the reboot of nodes takes from the control plane, and what is wrong with that before:
+//! Checks the control plane's redundancy, and the effect of rebooting its nodes:
 //! `etcd-quorum-lost`, `etcd-quorum-at-edge`, `etcd-even-members`, `etcd-single-member`,
 //! `last-control-plane-node`, `api-endpoint-on-node`, `endpoint-not-load-balanced`.
 
@@ -18,10 +18,11 @@ use crate::kubernetes::control_plane::{self, ControlPlane, Store, host, node_at}
 use super::assessed::{Request, Told, header, sort, unknowns, view};
 use super::{finding, listed, object};
 
-/// Prints what a new control-plane node runs to join, on one that is there.
+/// Command to run on an existing control plane node to print the join command for a new one.
 const JOIN: &str = r#"kubeadm token create --print-join-command --certificate-key "$(kubeadm init phase upload-certs --upload-certs | tail -1)""#;
 
-/// Shows the control plane, and what each node's reboot takes; and that of `nodes` together.
+/// Reports the control plane, the effect of rebooting each of its nodes, and the effect of
+/// rebooting `nodes` together.
 pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &Request) -> ControlPlaneStatus {
     let found = ControlPlane::find(snapshot);
     let kubectl = &request.kubectl;
@@ -42,7 +43,7 @@ pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &Request) -> Contr
                 ));
             }
             findings = standing(snapshot, plane);
-            // Who names nodes asks about their reboot.
+            // If the user named nodes, their reboot counts toward the verdict.
             if !nodes.is_empty() {
                 findings.extend(taken(snapshot, plane, nodes));
                 sort(&mut findings);
@@ -110,10 +111,11 @@ fn rows(snapshot: &Snapshot, plane: &ControlPlane<'_>, kubectl: &Kubectl) -> Vec
         .collect()
 }
 
-/// The nodes that the kubeconfig and the kubelets name as the address of the API, and who does.
+/// Returns the nodes that the kubeconfig or the kubelets use as the API address, each with the
+/// source of that address.
 fn endpoints(snapshot: &Snapshot) -> Vec<(&'static str, &Node)> {
     let of = |who, address: Option<&String>| {
-        // This machine is no node, though a node may have such an address, too.
+        // A loopback address means the user's machine, even if a node lists the same address.
         let host = Some(host(address?)).filter(|host| !control_plane::loopback(host))?;
         Some((who, node_at(snapshot, host)?))
     };
@@ -124,7 +126,7 @@ fn endpoints(snapshot: &Snapshot) -> Vec<(&'static str, &Node)> {
     found.into_iter().flatten().collect()
 }
 
-/// What is wrong before any node goes.
+/// Returns the control plane problems that exist before any node is rebooted.
 pub(super) fn standing(snapshot: &Snapshot, plane: &ControlPlane<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     let (voters, up, quorum) = (plane.voters.len(), plane.up(), plane.quorum());
@@ -216,7 +218,7 @@ pub(super) fn standing(snapshot: &Snapshot, plane: &ControlPlane<'_>) -> Vec<Fin
     found
 }
 
-/// The way to three members.
+/// Suggests how to grow etcd to three members.
 fn grow(snapshot: &Snapshot) -> Remedy {
     match snapshot.control_plane_endpoint.as_deref() {
         Some("") => Remedy::new(
@@ -234,7 +236,7 @@ fn grow(snapshot: &Snapshot) -> Remedy {
     }
 }
 
-/// What the reboot of the nodes, all at once, takes from the control plane that was found.
+/// Evaluates the effect on the control plane of rebooting all of `nodes` at once.
 pub fn reboot(
     snapshot: &Snapshot,
     found: Result<&ControlPlane<'_>, &NotRead>,
@@ -262,7 +264,8 @@ fn taken(snapshot: &Snapshot, plane: &ControlPlane<'_>, nodes: &[String]) -> Vec
     let goes = |node: &Node| nodes.contains(&node.metadata.name);
     let mut found: Vec<Finding> = Vec::new();
     let mut add = |code, severity, node: &str, message: String, consequence: &str, remedy: &str| {
-        // One cause carries how bad it is.
+        // Only the first problem keeps its severity. Later ones have the same cause and become
+        // info.
         let carried = found.iter().any(|known| known.severity > Severity::Info);
         let item = finding(
             code,

@@ -1,4 +1,4 @@
-//! From a snapshot to the document of `leases`.
+//! The `leases` command: reports leader election Leases, their holders and their standbys.
 
 use std::collections::BTreeSet;
 
@@ -20,12 +20,12 @@ use super::standing::facts::{Facts, FoundElection, Workload};
 use super::standing::{self, Topic};
 use super::{finding, object};
 
-/// The lock of the worker's own installations, which leads nothing.
+/// The Lease that the worker uses to lock its own installations. It is not a leader election.
 const INSTALL_LOCK: &str = "applications.worker.gpustack.ai";
-/// Where each node's kubelet renews a lease.
+/// Namespace of the kubelets' heartbeat Leases.
 const NODE_LEASES: &str = "kube-node-lease";
 
-/// Says who holds the leases, and who could take over.
+/// Reports who holds each Lease and which replicas could take over.
 pub fn assess(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
@@ -34,8 +34,8 @@ pub fn assess(
     judge(snapshot, install, request, request.all)
 }
 
-/// The same where leases are one matter of several: then files that are said to be complete, and
-/// lack them, leave nothing open but what is known to be led.
+/// Like `assess`, for commands that check more than Leases. If input files that are declared
+/// complete have no Leases, only known elections make the verdict unknown.
 pub fn beside_others(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
@@ -44,7 +44,7 @@ pub fn beside_others(
     judge(snapshot, install, request, false)
 }
 
-/// `every`: whether all leases are asked for.
+/// Builds the document. `every` is whether the user asked for all Leases.
 fn judge(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
@@ -108,7 +108,7 @@ fn judge(
     view(header, rows, found, &gaps(&facts, install, request.all, every), &about, request)
 }
 
-/// Leases outside of the install that a pod of before holds, though its workload runs.
+/// Reports Leases outside the install that are held by a former pod of a running workload.
 fn held_from_before(facts: &Facts<'_>) -> Vec<Finding> {
     let snapshot = facts.snapshot;
     let leases = snapshot.leases.seen().iter().filter(|lease| {
@@ -212,13 +212,15 @@ fn row<'a>(
     }
 }
 
-/// Seconds without a leader after the loss of its node: a standby waits for the whole duration.
+/// Returns the minimum and maximum seconds without a leader after its node fails. The Lease is not
+/// released, so a standby waits for its full duration.
 pub fn gap_after_loss(election: &FoundElection<'_>, lease: &Lease) -> [i64; 2] {
     let duration = lease.spec.lease_duration_seconds;
     [duration, duration.saturating_add(election.rule.retry_seconds)]
 }
 
-/// The replicas that could take over if the holder's node were lost, and those that could not.
+/// Splits the replicas other than the holder into those that could take over if the holder's node
+/// failed, and those that could not.
 pub fn standbys<'a>(
     facts: &Facts<'_>,
     workload: &Workload<'a>,
@@ -235,8 +237,8 @@ pub fn standbys<'a>(
     (successors, others)
 }
 
-/// Why a replica could not take over if the holder's node were lost: `None` where it could,
-/// `Some(None)` for the holder.
+/// Explains why a replica could not take over if the holder's node failed. Returns `None` if it
+/// could, and `Some(None)` for the holder itself.
 fn no_successor(facts: &Facts<'_>, pod: &Pod, holder: &Holder<'_>) -> Option<Option<String>> {
     if holder.pod().is_some_and(|holder| holder.key() == pod.key()) {
         return Some(None);
@@ -246,7 +248,7 @@ fn no_successor(facts: &Facts<'_>, pod: &Pod, holder: &Holder<'_>) -> Option<Opt
         let why = why.map(|why| format!(": {why}")).unwrap_or_default();
         return Some(Some(format!("it {}{why}", state.in_words())));
     }
-    // What crash-loops now and then runs, and never for long.
+    // A crash-looping pod runs from time to time, but never for long.
     if let (ReplicaState::CrashLoops, why) = facts.state(pod) {
         return Some(Some(format!(
             "it crash-loops{}",

@@ -1,5 +1,9 @@
-//! From what was read, and from the trace of a drain, to findings: one file per finding code or
-//! close family.
+//! Checks that turn a cluster snapshot, or the trace of a simulated drain, into findings.
+//!
+//! `drain` checks what a drain would do, and `standing` checks the cluster as it is. `placement`,
+//! `pdb` and `leases` each build a command's document from the standing checks of one topic.
+//! `control_plane` and `accelerators` have checks of their own, and `verify` merges the results
+//! into one checklist. `assessed`, `budgets` and this file hold the shared helpers.
 
 pub mod accelerators;
 pub mod assessed;
@@ -21,7 +25,7 @@ use crate::document::words::some_of;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::trace::Outcomes;
 
-/// A finding that is filled in step by step.
+/// Creates a finding with no evidence, consequence or remedy yet.
 pub fn finding(
     code: Code,
     severity: Severity,
@@ -47,7 +51,7 @@ pub fn finding(
     }
 }
 
-/// A reference to a namespaced object.
+/// Builds an object reference. An empty `namespace` means that the object is cluster-scoped.
 pub fn object(kind: &str, namespace: &str, name: &str) -> ObjectRef {
     ObjectRef {
         kind: kind.to_owned(),
@@ -56,7 +60,8 @@ pub fn object(kind: &str, namespace: &str, name: &str) -> ObjectRef {
     }
 }
 
-/// The severity of something by the table's two columns; `None` where it happens on no path.
+/// Grades a problem: `certain` if it occurs in every simulated outcome, `possible` if it occurs in
+/// some, and `None` if it never does.
 pub fn graded(
     outcomes: Outcomes,
     certain: Severity,
@@ -69,13 +74,14 @@ pub fn graded(
     }
 }
 
-/// A list for a sentence, cut after a few.
+/// Joins names for use in a sentence, truncating a long list.
 pub fn listed(names: &[String]) -> String {
     const SHOWN: usize = 4;
     some_of(names, SHOWN)
 }
 
-/// The command that makes a budget which lets one of the pods with these labels go at a time.
+/// Builds the command that creates a PDB with `maxUnavailable: 1` for pods with these labels.
+/// Returns `None` if there are no labels.
 pub fn one_at_a_time(
     kubectl: &Kubectl,
     namespace: &str,
@@ -89,7 +95,7 @@ pub fn one_at_a_time(
     (!pairs.is_empty()).then(|| kubectl.line(words))
 }
 
-/// The autoscaler that sets the replicas of a workload: what is set by hand it takes back.
+/// Returns the HPA that targets the workload. It would revert a manual change of the replica count.
 pub fn autoscaler<'a>(
     snapshot: &'a Snapshot,
     key: &WorkloadKey,
@@ -100,10 +106,11 @@ pub fn autoscaler<'a>(
     })
 }
 
-/// Has an autoscaler run so many replicas at least.
+/// Suggests raising the autoscaler's minimum to `replicas`.
 pub fn at_least(kubectl: &Kubectl, scaler: &HorizontalPodAutoscaler, replicas: i64) -> Remedy {
     let (meta, most) = (&scaler.metadata, scaler.spec.max_replicas.max(replicas));
-    // An owner writes its autoscaler back (kedacore/keda: `controllers/keda/hpa.go`, updateHPAIfNeeded).
+    // An owner reverts changes to its HPA, so patch the owner instead (kedacore/keda:
+    // `controllers/keda/hpa.go`, updateHPAIfNeeded).
     let (kind, name, [min, max]) = match meta.controller() {
         None => ("hpa", &meta.name, ["minReplicas", "maxReplicas"]),
         Some(owner) if owner.kind == "ScaledObject" => {
@@ -126,12 +133,12 @@ pub fn at_least(kubectl: &Kubectl, scaler: &HorizontalPodAutoscaler, replicas: i
     ]))
 }
 
-/// A count as the numbers in the API are.
+/// Converts a count to the `i64` used for API fields, saturating on overflow.
 pub fn count(number: usize) -> i64 {
     i64::try_from(number).unwrap_or(i64::MAX)
 }
 
-/// The first of the kinds of requests that a webhook is called for.
+/// Names the first kind of request that a webhook intercepts, for use in a sentence.
 pub fn first_request(affected: &[String]) -> String {
     match affected {
         [] => "which it applies".to_owned(),

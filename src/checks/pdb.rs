@@ -1,4 +1,4 @@
-//! From a snapshot to the document of `pdb`.
+//! The `pdb` command: reports PodDisruptionBudgets and their problems.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,7 +14,7 @@ use super::object;
 use super::standing::facts::Facts;
 use super::standing::{self, Topic, budgets};
 
-/// Says which budgets there are, what they guard, and what they allow now and ever.
+/// Reports each PDB, the workloads it protects, and whether it allows an eviction now or ever.
 pub fn assess(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,

@@ -1,4 +1,4 @@
-//! From a snapshot to the document of `placement`.
+//! The `placement` command: reports how replicas are spread over nodes and zones.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,7 +22,7 @@ use super::standing::facts::{Facts, FoundElection, Workload, called_name, region
 use super::standing::{self, Topic};
 use super::{count, object};
 
-/// Says where the replicas are, and what the loss of a node or a zone would take.
+/// Reports where the replicas run, and the effect of losing each node or zone.
 pub fn assess(snapshot: &Snapshot, install: Option<&Install<'_>>, request: &Request) -> Placement {
     let facts = Facts::new(snapshot, install, &request.kubectl, request.all);
     let about = install.map_or_else(
@@ -103,7 +103,8 @@ fn component<'a>(facts: &Facts<'a>, workload: &Workload<'a>) -> ComponentPlaceme
     }
 }
 
-/// How many Ready replicas there are by the place of each; a place with others alone has none.
+/// Counts Ready replicas per node or zone, as given by `place`. One that has only unready replicas
+/// is included with a count of zero.
 fn ready_by<'f>(
     facts: &Facts<'f>,
     workload: &Workload<'f>,
@@ -118,7 +119,7 @@ fn ready_by<'f>(
     places
 }
 
-/// How each election of the workload stands.
+/// Returns the state of each of the workload's leader elections.
 fn elections(facts: &Facts<'_>, workload: &Workload<'_>) -> Vec<ElectionState> {
     let state = |election: &FoundElection<'_>| match (&election.lease, &election.holder) {
         (Ok(None), _) if election.rule.lock != "Lease" => Leadership::NoLease,
@@ -158,7 +159,7 @@ fn elections(facts: &Facts<'_>, workload: &Workload<'_>) -> Vec<ElectionState> {
         .collect()
 }
 
-/// Leases by the pod that holds them and runs.
+/// Maps each running leader pod to the Leases that it holds.
 fn leads<'a>(
     workload: &'a Workload<'_>,
     elections: &[ElectionState],
@@ -172,7 +173,7 @@ fn leads<'a>(
     leads
 }
 
-/// The elections that have a leader.
+/// Returns the elections that have a leader.
 fn held<'w, 'a>(
     workload: &'w Workload<'a>,
     elections: &'w [ElectionState],
@@ -182,14 +183,14 @@ fn held<'w, 'a>(
     pairs.filter(|(_, state)| *state == Leadership::Held).map(|(election, _)| election)
 }
 
-/// The nodes that leaders are on, once each.
+/// Returns the distinct nodes that run a leader.
 fn leader_nodes(workload: &Workload<'_>, elections: &[ElectionState]) -> Vec<String> {
     let nodes: BTreeSet<&str> =
         held(workload, elections).filter_map(|election| election.holder.as_ref()?.node()).collect();
     nodes.into_iter().map(str::to_owned).collect()
 }
 
-/// What the workload answers for, and nobody would without the pods that are lost.
+/// Returns the workload's webhooks and APIs that have no endpoint left without the `lost` pods.
 fn unserved(
     facts: &Facts<'_>,
     workload: &Workload<'_>,
@@ -201,7 +202,7 @@ fn unserved(
     })
 }
 
-/// What the workload answers for, of what is meant.
+/// Returns the names of the workload's webhooks and APIs whose index `meant` accepts.
 fn served(
     facts: &Facts<'_>,
     workload: &Workload<'_>,
@@ -215,7 +216,8 @@ fn served(
     names
 }
 
-/// What was not read. What only tells more of a loss decides no finding.
+/// Returns the gaps caused by unread objects. A gap that only hides details of a loss does not
+/// affect the verdict.
 fn gaps(facts: &Facts<'_>, all: bool) -> BTreeSet<Gap> {
     let snapshot = facts.snapshot;
     let mut gaps = BTreeSet::new();
@@ -304,7 +306,7 @@ fn daemon_set(set: &DaemonSet) -> DaemonSetCount {
     }
 }
 
-/// The nodes that hold replicas.
+/// Returns the state of each node that runs a replica.
 fn nodes(facts: &Facts<'_>) -> Vec<NodeState> {
     let mut holding: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for workload in &facts.workloads {
@@ -329,7 +331,7 @@ fn nodes(facts: &Facts<'_>) -> Vec<NodeState> {
         .collect()
 }
 
-/// The taints that keep pods away, as kubectl writes them.
+/// Formats the node's `NoSchedule` and `NoExecute` taints in kubectl's syntax.
 fn taints(node: &Node) -> Vec<String> {
     let hard = node.spec.taints.iter().filter(|taint| taint.effect != "PreferNoSchedule");
     hard.map(|taint| match taint.value.as_str() {

@@ -1,5 +1,5 @@
-//! `verify`: every standing check as one list, and whether the install goes on without any one of
-//! its nodes. Without an install the general rules are asked of every workload.
+//! The `verify` command: lists all standing checks, and reports whether the install survives the
+//! loss of any one node. Without an install, it applies the generic checks to every workload.
 
 use std::collections::BTreeSet;
 
@@ -22,7 +22,7 @@ use super::standing::facts::{Facts, Workload};
 use super::standing::rollout;
 use super::{accelerators, control_plane, leases, listed, object, pdb, placement};
 
-/// What should hold of a component, and the codes that say it does not.
+/// Per-component checks, each with the finding codes that fail it.
 const CHECKS: &[(&str, &[Code])] = &[
     ("all replicas are Ready", &[Code::ReplicasNotReady]),
     ("there is more than one replica", &[Code::BelowHaReplicas]),
@@ -66,7 +66,7 @@ const CHECKS: &[(&str, &[Code])] = &[
     ("tolerates its nodes' taints", &[Code::ToleratesEverything, Code::TaintNotTolerated]),
 ];
 
-/// What should hold of the cluster, and the codes that say it does not.
+/// The etcd check and the finding codes that fail it. The other cluster-wide checks follow.
 const OF_ETCD: (&str, &[Code]) = (
     "etcd survives the loss of a member",
     &[Code::EtcdQuorumAtEdge, Code::EtcdSingleMember, Code::EtcdEvenMembers],
@@ -84,7 +84,7 @@ pub fn assess(
     install: Option<&Install<'_>>,
     request: &Request,
 ) -> Verification {
-    // A worker alone, which a server elsewhere uses, has no component of which this could speak.
+    // A standalone worker that is used by a server elsewhere has no components to check.
     let request = &Request { all: install.is_none(), ..request.clone() };
     let facts = Facts::new(snapshot, install, &request.kubectl, request.all);
     let where_they_are = placement::assess(snapshot, install, request);
@@ -134,7 +134,7 @@ pub fn assess(
     }
 }
 
-/// What is wrong with the control plane, and with the autoscalers beside the workloads.
+/// Returns the findings for the control plane and for autoscalers in the workloads' namespaces.
 fn of_cluster(facts: &Facts<'_>, request: &Request) -> Vec<Finding> {
     let plane = ControlPlane::find(facts.snapshot);
     let mut findings =
@@ -156,8 +156,7 @@ fn of_cluster(facts: &Facts<'_>, request: &Request) -> Vec<Finding> {
     conclude(findings, &BTreeSet::new(), &object("Namespace", "", "default"), request).0
 }
 
-/// Whether the control plane survives the loss of a node, and whether autoscalers work where there
-/// are some.
+/// Builds the checklist rows for the control plane and for autoscalers.
 fn cluster_checks(snapshot: &Snapshot, findings: &[Finding]) -> Vec<Check> {
     let store = control_plane::store(ControlPlane::find(snapshot).ok().as_ref());
     let etcd = match store.kind {
@@ -169,13 +168,13 @@ fn cluster_checks(snapshot: &Snapshot, findings: &[Finding]) -> Vec<Check> {
         )),
         _ => Ok(store.text),
     };
-    // Of a control plane that is elsewhere, nothing was checked.
+    // An external control plane was not checked, so it gets no row.
     let mut checks = Vec::new();
     if matches!(store.kind, "etcd" | "unknown") {
         checks.push(judged("control plane".to_owned(), OF_ETCD, etcd, findings.iter()));
     }
     for (component, check) in [("control plane", OF_ADDRESS), ("autoscalers", OF_AUTOSCALERS)] {
-        // Most clusters have nothing of which these could speak well.
+        // These checks do not apply to most clusters, so they get a row only if there is a finding.
         if findings.iter().any(|finding| check.1.contains(&finding.code)) {
             checks.push(judged(
                 component.to_owned(),
@@ -188,8 +187,8 @@ fn cluster_checks(snapshot: &Snapshot, findings: &[Finding]) -> Vec<Check> {
     checks
 }
 
-/// Whether something holds, by the worst finding against it; else by what shows it, or why that is
-/// not known.
+/// Builds a checklist row from the worst matching finding. Without one, `shown` supplies either the
+/// evidence that the check passes or the reason why its result is unknown.
 fn judged<'f>(
     component: String,
     (what, codes): (&'static str, &[Code]),
@@ -212,7 +211,8 @@ fn state(finding: &Finding) -> &'static str {
     if finding.counts() { "fail" } else { "ok" }
 }
 
-/// Of many workloads each check that fails, and how many pass it, or may.
+/// Condenses the checklist for many workloads: keeps each failure, and collapses the passed and
+/// unknown rows of each check into counts.
 fn in_short(checks: Vec<Check>) -> Vec<Check> {
     let (mut short, others): (Vec<Check>, Vec<Check>) =
         checks.into_iter().partition(|check| check.state == "fail");
@@ -241,7 +241,7 @@ fn in_short(checks: Vec<Check>) -> Vec<Check> {
     short
 }
 
-/// Which workloads a lost node may end, where it is about all of them.
+/// Summarizes which workloads fail with a single node, when the whole cluster is checked.
 fn spread(placement: &Placement, known: bool) -> String {
     if !known {
         return "Cannot tell which workloads fail with a node".to_owned();
@@ -276,7 +276,7 @@ fn spread(placement: &Placement, known: bool) -> String {
     }
 }
 
-/// Whether something holds of a component; nothing where it does not apply.
+/// Evaluates one check for a workload. Returns `None` if the check does not apply.
 fn check(
     facts: &Facts<'_>,
     workload: &Workload<'_>,
@@ -287,19 +287,20 @@ fn check(
 ) -> Option<Check> {
     let several = workload.desired.map_or(workload.pods.len() > 1, |desired| desired != 1);
     let applies = match codes[0] {
-        // One replica has no other that could take over, and needs no budget.
+        // A single replica has no standby to take over, and needs no PDB.
         Code::LeaderElectionDisabled => {
             workload.desired != Some(1) && (!workload.elections.is_empty() || workload.id.is_some())
         }
         Code::PdbMissing => {
             several && workload.desired.is_some() || facts.budgets().over(workload).next().is_some()
         }
-        // How many replicas others need is not known; nobody says that one is enough.
+        // The replica count that other workloads need is unknown, so do not pass them with only
+        // one.
         Code::BelowHaReplicas => {
             workload.id.is_some() || workload.desired.is_some_and(|desired| desired > 1)
         }
         Code::WebhookSingleEndpoint => !workload.answers.is_empty(),
-        // A single one shares its node with none.
+        // A single replica cannot share a node with another.
         Code::ReplicasShareNode => several,
         _ => true,
     };
@@ -309,7 +310,7 @@ fn check(
         false => workload.key.name.clone(),
     };
     let shown = match known {
-        // Where there is nothing to look at, nothing speaks well of it either.
+        // A check with nothing to inspect is unknown, not passed.
         true if codes[0] == Code::ReplicasShareNode
             && !workload.pods.iter().any(|pod| facts.ready(pod)) =>
         {
@@ -327,7 +328,8 @@ fn check(
     check.filter(|check| !check.passed() || !waived(facts, workload, codes[0]))
 }
 
-/// Whether the workload is set up not to meet a check. That is no fault, but no pass either.
+/// Returns whether the workload is configured not to meet a check, which is neither a failure nor a
+/// pass.
 fn waived(facts: &Facts<'_>, workload: &Workload<'_>, code: Code) -> bool {
     match code {
         Code::StrategyRecreate => rollout::stops_all(workload),
@@ -338,7 +340,7 @@ fn waived(facts: &Facts<'_>, workload: &Workload<'_>, code: Code) -> bool {
     }
 }
 
-/// Whether a finding is about the workload: itself, its budgets or its leases.
+/// Returns whether a finding is about the workload or one of its PDBs, Leases or Services.
 fn about(facts: &Facts<'_>, workload: &Workload<'_>, finding: &Finding) -> bool {
     let object = &finding.object;
     let here = object.namespace.as_deref() == Some(workload.key.namespace.as_str());
@@ -361,7 +363,7 @@ fn about(facts: &Facts<'_>, workload: &Workload<'_>, finding: &Finding) -> bool 
     }
 }
 
-/// What shows that it holds.
+/// Describes the evidence that a check passes.
 fn evidence(facts: &Facts<'_>, workload: &Workload<'_>, code: Code) -> String {
     let ready: Vec<_> = workload.pods.iter().filter(|pod| facts.ready(pod)).collect();
     let nodes: BTreeSet<&str> = ready.iter().filter_map(|pod| pod.node()).collect();
@@ -396,8 +398,8 @@ fn evidence(facts: &Facts<'_>, workload: &Workload<'_>, code: Code) -> String {
     }
 }
 
-/// Whether the install goes on without any one of its nodes: each component keeps a Ready replica,
-/// and whatever the API server calls is answered.
+/// Returns whether the install survives the loss of any one node, with a summary sentence. It does
+/// if every component, including those that the API server calls, keeps a Ready replica.
 fn survival(facts: &Facts<'_>, placement: &Placement, known: bool) -> (Option<bool>, String) {
     if !known {
         return (
@@ -406,7 +408,7 @@ fn survival(facts: &Facts<'_>, placement: &Placement, known: bool) -> (Option<bo
         );
     }
     let mut lost: Vec<(String, String)> = Vec::new();
-    // NFD's garbage collector is one by design, and nobody waits for it.
+    // NFD's garbage collector has one replica by design, and nothing waits for it.
     let waited_for = |name: &str| {
         !facts
             .workloads

@@ -1,6 +1,6 @@
-//! `pdb-missing`, `pdb-selects-nothing`, `pdb-selects-others`, `pdb-never-allows`,
-//! `pdb-status-uncomputable`, `pdb-overlap`, `pdb-stale`, `hpa-budget`: what is wrong with budgets
-//! before anything is drained.
+//! Checks for PodDisruptionBudget problems that exist before any drain: `pdb-missing`,
+//! `pdb-selects-nothing`, `pdb-selects-others`, `pdb-never-allows`, `pdb-status-uncomputable`,
+//! `pdb-overlap`, `pdb-stale`, `hpa-budget`.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -23,19 +23,19 @@ use crate::simulation::extra_pod::{Method, can_add_pod};
 use super::facts::{Facts, Workload};
 use super::{about, gap, remedy};
 
-/// The disruption budgets, held against the cluster.
+/// The PDBs in scope, evaluated against the cluster's pods and workloads.
 #[derive(Debug)]
 pub struct Budgets<'a> {
-    /// Those of the install's namespaces, or with `-A` all.
+    /// The PDBs in the install's namespaces, or in all namespaces with `-A`.
     pub reviews: Vec<Review<'a>>,
-    /// What of them was not read.
+    /// Lists that the evaluation needs but that were not read.
     pub missing: Vec<NotRead>,
-    /// Places in `reviews` of those that guard a workload.
+    /// Indexes into `reviews` of the PDBs that protect each workload.
     over: HashMap<WorkloadKey, Vec<usize>>,
 }
 
 impl<'a> Budgets<'a> {
-    /// Reviews each budget once.
+    /// Evaluates each PDB in scope once.
     pub fn new(facts: &Facts<'a>) -> Self {
         let listing = &facts.snapshot.budgets;
         let mut missing = Vec::new();
@@ -64,14 +64,14 @@ impl<'a> Budgets<'a> {
         Self { reviews, missing, over }
     }
 
-    /// Those that guard the workload.
+    /// Returns the PDBs that protect the workload.
     pub fn over(&self, workload: &Workload<'_>) -> impl Iterator<Item = &Review<'a>> {
         let places = self.over.get(&workload.key).into_iter().flatten();
         places.map(|place| &self.reviews[*place])
     }
 }
 
-/// The budgets over each pod that more than one selects.
+/// Maps each pod that several PDBs select to the names of those PDBs.
 pub fn overlaps<'a>(reviews: &[Review<'a>]) -> BTreeMap<(&'a str, &'a str), Vec<&'a str>> {
     let mut over: BTreeMap<(&str, &str), Vec<&str>> = BTreeMap::new();
     for review in reviews {
@@ -83,8 +83,8 @@ pub fn overlaps<'a>(reviews: &[Review<'a>]) -> BTreeMap<(&'a str, &'a str), Vec<
     over
 }
 
-/// What a share comes to, where it is a percentage: `minAvailable 50% of 3 is 1.5, rounded up to
-/// 2`.
+/// Explains how a percentage resolves to a pod count, for example `minAvailable 50% of 3 is 1.5,
+/// rounded up to 2`.
 pub fn rounding(review: &Review<'_>) -> Option<String> {
     let spec = &review.budget.spec;
     let IntOrPercent::Text(share) =
@@ -107,7 +107,7 @@ pub fn rounding(review: &Review<'_>) -> Option<String> {
     Some(format!("{} of {expected} is {exact}", demand(review.budget)))
 }
 
-/// What the budget allows, now and ever, and why.
+/// Explains how many evictions the PDB allows, now and at best.
 pub fn why(review: &Review<'_>) -> String {
     let mut parts = Vec::from_iter(rounding(review));
     let status = &review.budget.status;
@@ -182,7 +182,7 @@ fn nothing_selected(review: &Review<'_>) -> &'static str {
     }
 }
 
-/// The workloads that it guards, `kind/name`; and `pods without a controller`.
+/// Returns the protected workloads as `kind/name`, with `pods without a controller` for bare pods.
 pub fn names(review: &Review<'_>) -> Vec<String> {
     review
         .guarded
@@ -210,7 +210,7 @@ fn scalers(review: &Review<'_>) -> String {
 
 const UNSAFE: budgets::Grade = (Severity::Unsafe, Certainty::Certain);
 
-/// A finding about the budget, with where it comes from.
+/// Builds a finding about the PDB, noting its Helm release if it has one.
 fn on(review: &Review<'_>, code: Code, severity: Severity, message: String) -> Finding {
     let item = budgets::about(review.budget, code, severity, Certainty::Certain, message);
     of_release(review, item.fact(demand(review.budget)))
@@ -229,7 +229,7 @@ fn checked(facts: &Facts<'_>, check: impl Fn(&Review<'_>) -> Option<Finding>) ->
     facts.budgets().reviews.iter().filter_map(check).collect()
 }
 
-/// Components without a budget.
+/// Reports replicated workloads that have no PDB.
 pub fn missing(facts: &Facts<'_>) -> Vec<Finding> {
     let budgets = facts.budgets();
     if !budgets.missing.is_empty() {
@@ -280,7 +280,7 @@ pub fn missing(facts: &Facts<'_>) -> Vec<Finding> {
         .collect()
 }
 
-/// Budgets that guard nothing.
+/// Reports PDBs that protect no pod or workload.
 pub fn selects_nothing(facts: &Facts<'_>) -> Vec<Finding> {
     checked(facts, |review| {
         if !review.guarded.is_empty() {
@@ -304,7 +304,7 @@ pub fn selects_nothing(facts: &Facts<'_>) -> Vec<Finding> {
     })
 }
 
-/// Budgets that count the pods of several workloads together.
+/// Reports PDBs that count the pods of several workloads together.
 pub fn selects_others(facts: &Facts<'_>) -> Vec<Finding> {
     checked(facts, |review| {
         if review.guarded.len() < 2 {
@@ -346,7 +346,7 @@ pub fn selects_others(facts: &Facts<'_>) -> Vec<Finding> {
     })
 }
 
-/// Budgets that allow no eviction, whatever becomes Ready.
+/// Reports PDBs that allow no eviction even when all their pods are Ready.
 pub fn never_allows(facts: &Facts<'_>) -> Vec<Finding> {
     checked(facts, |review| {
         if !matches!(review.ever, Ever::Never) {
@@ -368,7 +368,8 @@ pub fn never_allows(facts: &Facts<'_>) -> Vec<Finding> {
     })
 }
 
-/// What makes a budget allow one: one more replica, or another number.
+/// Suggests how to make the PDB allow an eviction: add a replica if possible, or else relax the
+/// PDB.
 fn allow_one(facts: &Facts<'_>, review: &Review<'_>) -> Remedy {
     let meta = &review.budget.metadata;
     if let Some(pod) = review.pods().next() {
@@ -390,14 +391,14 @@ fn allow_one(facts: &Facts<'_>, review: &Review<'_>) -> Remedy {
         if let Some(scaler) = autoscaler {
             return at_least(facts.kubectl, scaler, replicas);
         }
-        // Components come first.
+        // GPUStack's components come first in `facts.workloads`.
         let mut components = facts.workloads.iter().take_while(|workload| workload.id.is_some());
         let component = components.find(|workload| workload.key == *key);
         let room = component.and_then(|workload| facts.suitable(workload).ok());
         if let (Some(workload), Some(nodes)) = (component, room)
             && count(nodes.len()) < replicas
         {
-            // One more would stay Pending.
+            // There are too few nodes, so another replica would stay Pending.
             let keep = workload.desired.map_or(0, |wanted| (wanted - 1).max(0));
             let budget = |home, id, _: &_| values::budget(home, id, u32::try_from(keep).ok()?);
             if let Some(key) = workload.values_key(facts, budget) {
@@ -424,7 +425,7 @@ fn allow_one(facts: &Facts<'_>, review: &Review<'_>) -> Remedy {
     allow_by_number(facts, review)
 }
 
-/// Lets a budget allow one, whatever runs under it.
+/// Suggests patching the PDB so that it allows one eviction without adding replicas.
 fn allow_by_number(facts: &Facts<'_>, review: &Review<'_>) -> Remedy {
     let has_scale = |key: &WorkloadKey| key.kind != "Job" && key.kind != "DaemonSet";
     let bare = !review.guarded.iter().any(|guarded| guarded.key.as_ref().is_some_and(has_scale));
@@ -448,7 +449,7 @@ fn patch_line(facts: &Facts<'_>, review: &Review<'_>, patch: &str) -> String {
     line(facts.kubectl, "patch", review.budget, &["--type=merge", "-p", patch])
 }
 
-/// Budgets whose numbers cannot be computed.
+/// Reports PDBs whose status the disruption controller cannot compute.
 pub fn uncomputable(facts: &Facts<'_>) -> Vec<Finding> {
     checked(facts, |review| {
         let Ever::Uncomputable(why) = &review.ever else { return None };
@@ -460,7 +461,7 @@ pub fn uncomputable(facts: &Facts<'_>) -> Vec<Finding> {
     })
 }
 
-/// Pods under more than one budget.
+/// Reports pods that are selected by more than one PDB.
 pub fn overlap(facts: &Facts<'_>) -> Vec<Finding> {
     let mut groups: BTreeMap<(&str, Vec<&str>), Vec<String>> = BTreeMap::new();
     for ((namespace, pod), budgets) in overlaps(&facts.budgets().reviews) {
@@ -483,14 +484,14 @@ pub fn overlap(facts: &Facts<'_>) -> Vec<Finding> {
         .collect()
 }
 
-/// Budgets whose status lags behind their spec.
+/// Reports PDBs whose status is older than their spec.
 pub fn stale(facts: &Facts<'_>) -> Vec<Finding> {
     checked(facts, |review| {
         review.stale.then(|| budgets::stale(facts.kubectl, review.budget, Certainty::Certain))
     })
 }
 
-/// Budgets that allow one only while an autoscaler runs more than its fewest replicas.
+/// Reports PDBs that allow no eviction once an autoscaler has scaled down to its minimum.
 pub fn against_autoscaler(facts: &Facts<'_>) -> Vec<Finding> {
     checked(facts, |review| {
         if !matches!(review.ever, Ever::AboveFewest(_)) {
@@ -511,7 +512,7 @@ pub fn against_autoscaler(facts: &Facts<'_>) -> Vec<Finding> {
     })
 }
 
-/// Whether the pod is counted as healthy by budgets.
+/// Returns whether PDBs count the pod as healthy.
 pub fn healthy(pod: &Pod) -> bool {
     pod.ready() && !pod.metadata.terminating()
 }

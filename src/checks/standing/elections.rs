@@ -1,4 +1,5 @@
-//! `leader-election-disabled`, `lease-missing`, `lease-stale`, `lease-holder-gone`.
+//! Leader election checks: `leader-election-disabled`, `lease-missing`, `lease-stale`,
+//! `lease-holder-gone`.
 
 use crate::checks::{finding, listed, object};
 use crate::cluster::objects::Pod;
@@ -11,7 +12,7 @@ use crate::kubernetes::leases::{self, Holder};
 use super::facts::{Facts, FoundElection, Workload};
 use super::{at_risk, remedy};
 
-/// Components with several replicas of which none is elected.
+/// Reports components that run several replicas without leader election.
 pub fn disabled(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {
@@ -69,7 +70,7 @@ pub fn disabled(facts: &Facts<'_>) -> Vec<Finding> {
     found
 }
 
-/// The elections that should take place, with their workloads.
+/// Returns each election with its workload, skipping workloads that are scaled to zero.
 fn elections<'f, 'a>(
     facts: &'f Facts<'a>,
 ) -> impl Iterator<Item = (&'f Workload<'a>, &'f FoundElection<'a>)> {
@@ -102,7 +103,7 @@ fn see_logs(facts: &Facts<'_>, workload: &Workload<'_>) -> Remedy {
     remedy("read the logs of its replicas:", Some(facts.kubectl.line(logs)), None)
 }
 
-/// Elections without a lease.
+/// Reports elections that have no Lease although a replica is Ready.
 pub fn missing(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for (workload, election) in elections(facts) {
@@ -149,7 +150,7 @@ pub fn missing(facts: &Facts<'_>) -> Vec<Finding> {
     found
 }
 
-/// Leases that ran out.
+/// Reports Leases that expired without being renewed or released.
 pub fn stale(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for (workload, election) in elections(facts) {
@@ -194,7 +195,7 @@ pub fn stale(facts: &Facts<'_>) -> Vec<Finding> {
     found
 }
 
-/// Leases that nobody who runs holds.
+/// Reports Leases whose holder is no longer running.
 pub fn holder_gone(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for (workload, election) in elections(facts) {
@@ -232,7 +233,7 @@ pub fn holder_gone(facts: &Facts<'_>) -> Vec<Finding> {
     found
 }
 
-/// Why the holder does not run; `None` where it does, or that is not known.
+/// Explains why the holder is not running. Returns `None` if it is running or its state is unknown.
 pub fn gone(facts: &Facts<'_>, workload: &Workload<'_>, holder: &Holder<'_>) -> Option<String> {
     let runs = |pod: &Pod| facts.snapshot.runs(pod);
     match holder {
@@ -264,8 +265,8 @@ mod tests {
 ---
 ";
 
-    /// Codes and severities, and whether each lease is stale, `after` seconds from the last
-    /// renewal.
+    /// Returns the findings' codes and severities, whether the Lease is stale, and its age, `after`
+    /// seconds after the last renewal.
     fn told(holder: &str, after: &str) -> (Vec<String>, Option<bool>, Option<i64>) {
         let lease = format!(
             "{{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {{name: \

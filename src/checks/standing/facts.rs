@@ -1,4 +1,5 @@
-//! What the standing checks and the views read: workloads with their pods, elections and callers.
+//! Input for the standing checks and the views: workloads with their pods, their leader elections,
+//! and the webhooks and APIs that they serve.
 
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -21,67 +22,66 @@ use crate::kubernetes::workloads::{self, WorkloadKey};
 
 use super::budgets::Budgets;
 
-/// What standing checks read.
+/// The data that all standing checks share. Expensive parts are computed on first use.
 #[derive(Debug)]
 pub struct Facts<'a> {
-    /// The cluster.
     pub snapshot: &'a Snapshot,
-    /// The install, where one was found.
+    /// The GPUStack install, if one was found.
     pub install: Option<&'a Install<'a>>,
-    /// How the user reaches the cluster.
+    /// Builder for suggested kubectl commands, with the user's connection flags.
     pub kubectl: &'a Kubectl,
-    /// The workloads looked at: GPUStack's components in the catalogue's order, then the others by
+    /// The workloads to check: GPUStack's components in catalog order, then the others sorted by
     /// key.
     pub workloads: Vec<Workload<'a>>,
-    /// Whether the whole cluster is looked at, and not only GPUStack.
+    /// Whether to check the whole cluster rather than only GPUStack.
     pub all: bool,
-    /// What is called, with who answers.
+    /// The webhooks and aggregated APIs that the API server calls, each with its endpoints.
     pub called: Vec<(Called<'a>, Answering<'a>)>,
-    /// The pods on their nodes, once that is asked for.
+    /// Cached assignment of pods to nodes.
     placement: OnceCell<Placement<'a>>,
-    /// How the rollout of each Deployment begins, once that is asked for.
+    /// Cached rollout prediction for each Deployment, by namespace and name.
     surges: OnceCell<BTreeMap<(&'a str, &'a str), Surge>>,
-    /// The disruption budgets, once they are asked for.
+    /// Cached evaluation of the PDBs.
     budgets: OnceCell<Budgets<'a>>,
-    /// The nodes that could take pods, by what decides it.
+    /// Cache for `suitable`, keyed by the pod's node constraints.
     suitable: RefCell<HashMap<NodeChoice, Rc<[&'a Node]>>>,
 }
 
-/// A workload and what belongs to it.
+/// A workload with its pods and leader elections.
 #[derive(Debug)]
 pub struct Workload<'a> {
-    /// Its name.
+    /// The workload's kind, namespace and name.
     pub key: WorkloadKey,
     pub id: Option<ComponentId>,
-    /// The Deployment, if it is one.
+    /// The Deployment object, if the workload is a Deployment.
     pub deployment: Option<&'a Deployment>,
-    /// Labels and spec of its pods' template, where one was read.
+    /// Labels and spec of the pod template, if it was read.
     pub template: Option<(&'a StringMap, &'a PodSpec)>,
-    /// Pods wanted; `None` where that is not known.
+    /// Desired number of replicas, if known.
     pub desired: Option<i64>,
-    /// Its pods that have not finished.
+    /// The workload's pods, excluding finished ones.
     pub pods: Vec<&'a Pod>,
-    /// What of its pods was not read.
+    /// Why the pod list is incomplete, if it is.
     pub unread: Option<NotRead>,
-    /// The elections that its replicas take part in.
+    /// The leader elections that the replicas take part in.
     pub elections: Vec<FoundElection<'a>>,
-    /// Indexes into [`Facts::called`] of what it answers for.
+    /// Indexes into [`Facts::called`] of the webhooks and APIs that the workload serves.
     pub answers: Vec<usize>,
 }
 
-/// An election and who won it.
+/// A leader election with its Lease and current holder.
 #[derive(Debug)]
 pub struct FoundElection<'a> {
     pub rule: Election,
-    /// Its lease, where there is one; what was not read, where that is not known.
+    /// The Lease: `Ok(None)` if it does not exist, `Err` if Leases were not read.
     pub lease: Result<Option<&'a Lease>, NotRead>,
-    /// Who holds the lease.
+    /// The holder, if the Lease was found.
     pub holder: Option<Holder<'a>>,
 }
 
 impl<'a> Facts<'a> {
-    /// The facts on the install's components; with `all`, on every workload but DaemonSets and
-    /// Jobs.
+    /// Collects the facts for the install's components or, with `all`, for every workload except
+    /// DaemonSets and Jobs.
     pub fn new(
         snapshot: &'a Snapshot,
         install: Option<&'a Install<'a>>,
@@ -130,12 +130,12 @@ impl<'a> Facts<'a> {
         }
     }
 
-    /// The disruption budgets.
+    /// Returns the evaluated PDBs.
     pub fn budgets(&self) -> &Budgets<'a> {
         self.budgets.get_or_init(|| Budgets::new(self))
     }
 
-    /// How a rollout of the Deployment begins.
+    /// Predicts whether a rollout of the Deployment can start its first new pods.
     pub fn surge(&self, deployment: &'a Deployment) -> &Surge {
         fn key(deployment: &Deployment) -> (&str, &str) {
             (&deployment.metadata.namespace, &deployment.metadata.name)
@@ -155,12 +155,12 @@ impl<'a> Facts<'a> {
         surges.get(&key(deployment)).unwrap_or(&Surge::Free)
     }
 
-    /// The pods on their nodes.
+    /// Returns the current assignment of pods to nodes.
     pub fn placement(&self) -> &Placement<'a> {
         self.placement.get_or_init(|| Placement::new(self.snapshot))
     }
 
-    /// The install's DaemonSets, or all.
+    /// Returns the install's DaemonSets, or all DaemonSets if the whole cluster is checked.
     pub fn daemon_sets(&self) -> impl Iterator<Item = &'a DaemonSet> {
         let ours = |set: &&DaemonSet| {
             self.all || self.install.is_some_and(|install| is_ours(install, set))
@@ -168,7 +168,7 @@ impl<'a> Facts<'a> {
         self.snapshot.daemon_sets.seen().iter().filter(ours)
     }
 
-    /// Namespaces of the install and its components.
+    /// Returns the namespaces of the install and its components.
     pub fn namespaces(&self) -> BTreeSet<&'a str> {
         let Some(install) = self.install else { return BTreeSet::new() };
         let components =
@@ -176,12 +176,12 @@ impl<'a> Facts<'a> {
         components.chain([install.namespace]).collect()
     }
 
-    /// The install's mode.
+    /// Returns the install's mode, if there is an install.
     pub fn mode(&self) -> Option<Mode> {
         self.install.map(|install| install.mode)
     }
 
-    /// The state of a replica, and why it is not Ready.
+    /// Returns the state of a replica and, if it is not Ready, the reason.
     pub fn state(&self, pod: &Pod) -> (ReplicaState, Option<String>) {
         if pod.metadata.terminating() {
             let until =
@@ -222,12 +222,12 @@ impl<'a> Facts<'a> {
         (ReplicaState::NotReady, why)
     }
 
-    /// Whether the pod is Ready on a node that answers, and stays.
+    /// Returns whether the pod is Ready, is not terminating, and is on a responsive node.
     pub fn ready(&self, pod: &Pod) -> bool {
         pod.ready() && self.snapshot.runs(pod)
     }
 
-    /// A port that the pod binds on its node and that another, Ready pod there binds already.
+    /// Finds a host port of the pod that another Ready pod on the same node already binds.
     pub fn port_taken(&self, pod: &Pod) -> Option<(BoundPort, &'a Pod)> {
         let node = pod.node()?;
         let wanted = host_ports::bound(&pod.spec);
@@ -246,10 +246,11 @@ impl<'a> Facts<'a> {
         })
     }
 
-    /// The nodes that could take such a pod if they were empty and not cordoned.
+    /// Returns the nodes that could run the workload's pods if they were empty and not cordoned.
     ///
     /// # Errors
-    /// The nodes were not read.
+    ///
+    /// Fails if the nodes were not read.
     pub fn suitable(&self, workload: &Workload<'_>) -> Result<Rc<[&'a Node]>, NotRead> {
         let nodes = self.snapshot.nodes.all()?;
         let Some((_, spec)) = workload.template else {
@@ -263,12 +264,13 @@ impl<'a> Facts<'a> {
         Ok(suitable.or_insert_with(|| nodes.iter().filter(suits).collect()).clone())
     }
 
-    /// The node of a pod, where it was read.
+    /// Returns the pod's node, if it was read.
     pub fn node(&self, pod: &Pod) -> Option<&'a Node> {
         self.snapshot.nodes.find("", pod.node()?)
     }
 
-    /// The pods that answer what is called; `None` where that is not known, or not by pods.
+    /// Returns the pods that serve the webhook or API at index `called`, or `None` if they are
+    /// unknown or it is not served by pods.
     pub fn answering(&self, called: usize) -> Option<&[&'a Pod]> {
         match &self.called.get(called)?.1 {
             Answering::Pods(_, pods) => Some(pods),
@@ -278,7 +280,7 @@ impl<'a> Facts<'a> {
 }
 
 impl<'a> Workload<'a> {
-    /// The values key of something of the component, by one of the functions of
+    /// Returns a Helm values key for this component. `key` is typically one of the functions in
     /// [`crate::gpustack::values`].
     pub fn values_key(
         &self,
@@ -288,18 +290,18 @@ impl<'a> Workload<'a> {
         key(facts.install?.home()?, self.id?, self.deployment?)
     }
 
-    /// `kind/name`, as kubectl takes it.
+    /// Returns `kind/name` for use in a kubectl command.
     pub fn reference(&self) -> String {
         self.key.reference()
     }
 }
 
-/// Zone of a node, by its label.
+/// Returns the node's zone label, falling back to the deprecated beta label.
 pub fn zone(node: &Node) -> Option<&str> {
     labelled(node, ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"])
 }
 
-/// Region of a node, by its label.
+/// Returns the node's region label, falling back to the deprecated beta label.
 pub fn region(node: &Node) -> Option<&str> {
     labelled(node, ["topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region"])
 }
@@ -308,7 +310,7 @@ fn labelled<'n>(node: &'n Node, keys: [&str; 2]) -> Option<&'n str> {
     keys.iter().find_map(|key| node.metadata.labels.text(key)).filter(|value| !value.is_empty())
 }
 
-/// What is called, as one word: `webhook/NAME`, `apiservice/NAME` or `conversion/NAME`.
+/// Formats a webhook or API as `webhook/NAME`, `apiservice/NAME` or `conversion/NAME`.
 pub fn called_name(called: &Called<'_>) -> String {
     let kind = match called.kind {
         CalledKind::Webhook => "webhook",
@@ -330,7 +332,7 @@ fn is_ours(install: &Install<'_>, set: &DaemonSet) -> bool {
             || is("app", &|app| matches!(app, "csi-nfs-node" | "csi-s3-node")))
 }
 
-/// Why a pod has no node yet, or has not started.
+/// Explains why the pod is not scheduled, based on its `PodScheduled` condition.
 fn pending(pod: &Pod) -> Option<String> {
     let scheduled =
         pod.status.conditions.iter().find(|condition| condition.kind == "PodScheduled")?;
@@ -359,7 +361,8 @@ fn namespaces<'a>(
     components.iter().map(|(_, deployment)| deployment.metadata.namespace.as_str()).collect()
 }
 
-/// Pods by the workload that a person would name, of those that have not finished.
+/// Groups unfinished pods by their top-level workload, such as a Deployment rather than its
+/// ReplicaSet.
 fn pods_by_owner<'a>(
     snapshot: &'a Snapshot,
     namespaces: &BTreeSet<&str>,
@@ -414,7 +417,7 @@ fn component<'a>(
     }
 }
 
-/// The workloads that are no component, DaemonSet or Job.
+/// Returns the workloads other than GPUStack components, DaemonSets and Jobs.
 fn others<'a>(
     snapshot: &'a Snapshot,
     taken: &BTreeSet<WorkloadKey>,
@@ -455,7 +458,7 @@ fn others<'a>(
         known.insert(key, workload);
     }
     for (key, pods) in std::mem::take(owned) {
-        // A pod that mirrors a static one belongs to its node.
+        // Mirror pods are owned by their Node.
         if matches!(key.kind.as_str(), "DaemonSet" | "Job" | "Node") {
             continue;
         }
@@ -466,7 +469,7 @@ fn others<'a>(
     known.into_values().collect()
 }
 
-/// What is called where the workload's pods would answer.
+/// Returns the indexes of the webhooks and APIs whose Service selects the workload's pod template.
 fn answers(workload: &Workload<'_>, called: &[(Called<'_>, Answering<'_>)]) -> Vec<usize> {
     let Some((labels, spec)) = workload.template else {
         return Vec::new();

@@ -1,7 +1,8 @@
-//! Checks of what is there, before anything is drained: one file per code or close family.
+//! Standing checks: problems in the cluster as it is, independent of any drain.
 //!
-//! A check is a function from [`Facts`] to findings, and one line of [`CHECKS`], which says who
-//! raises it.
+//! `facts` collects the input once. Each other file implements one finding code or a family of
+//! related codes. A check is a function from [`Facts`] to findings, registered in [`CHECKS`] with
+//! the commands that report it.
 
 pub mod budgets;
 pub mod elections;
@@ -20,21 +21,21 @@ use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use self::facts::{Facts, Workload};
 use super::{finding, object};
 
-/// A standing check.
+/// The signature of a standing check.
 pub type Check = for<'a> fn(&Facts<'a>) -> Vec<Finding>;
 
-/// Who raises a check's findings.
+/// The command that reports a check's findings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Topic {
     Placement,
-    /// `pdb`.
+    /// The `pdb` command.
     Budgets,
     Leases,
 }
 
 use Topic::{Budgets, Leases, Placement};
 
-/// The standing checks.
+/// All standing checks, each with the topics that it belongs to.
 pub const CHECKS: &[(&[Topic], Check)] = &[
     (&[Budgets], budgets::never_allows),
     (&[Budgets], budgets::uncomputable),
@@ -66,7 +67,7 @@ pub const CHECKS: &[(&[Topic], Check)] = &[
     (&[Leases], elections::holder_gone),
 ];
 
-/// The findings of a topic.
+/// Runs the checks of one topic.
 pub fn findings(topic: Topic, facts: &Facts<'_>) -> Vec<Finding> {
     let checks = CHECKS.iter().filter(|(raised_by, _)| raised_by.contains(&topic));
     let mut findings: Vec<Finding> = checks.flat_map(|(_, check)| check(facts)).collect();
@@ -82,7 +83,7 @@ pub fn findings(topic: Topic, facts: &Facts<'_>) -> Vec<Finding> {
     findings
 }
 
-/// A finding about a workload.
+/// Builds a certain finding about a workload.
 fn about(workload: &Workload<'_>, code: Code, severity: Severity, message: String) -> Finding {
     let key = &workload.key;
     finding(
@@ -94,12 +95,13 @@ fn about(workload: &Workload<'_>, code: Code, severity: Severity, message: Strin
     )
 }
 
-/// The same, at risk.
+/// Builds an at-risk finding about a workload.
 fn at_risk(workload: &Workload<'_>, code: Code, message: String) -> Finding {
     about(workload, code, Severity::AtRisk, message)
 }
 
-/// How bad a gap is that takes a second node to close: nothing to be done where there is none.
+/// Returns the severity of a problem that takes a second node to fix. It is only informational if
+/// the cluster has no second suitable node.
 fn gap(facts: &Facts<'_>, workload: &Workload<'_>) -> Severity {
     match facts.suitable(workload) {
         Ok(nodes) if nodes.len() < 2 => Severity::Info,
@@ -107,13 +109,13 @@ fn gap(facts: &Facts<'_>, workload: &Workload<'_>) -> Severity {
     }
 }
 
-/// The command that sets the workload's replicas.
+/// Builds the `kubectl scale` command for the workload.
 fn scale(facts: &Facts<'_>, workload: &Workload<'_>, replicas: u32) -> String {
     let (reference, namespace) = (workload.reference(), &workload.key.namespace);
     facts.kubectl.line(["scale", &reference, "-n", namespace, &format!("--replicas={replicas}")])
 }
 
-/// What to do by a command, and by the values where there is a key.
+/// Builds a remedy with an optional command and an optional Helm values key.
 fn remedy(text: impl Into<String>, command: Option<String>, values_key: Option<String>) -> Remedy {
     Remedy::new(text).command(command).values_key(values_key)
 }

@@ -1,4 +1,4 @@
-//! `below-ha-replicas` of GPUStack's server and of what stands beside it.
+//! The `below-ha-replicas` check for the GPUStack server and its supporting workloads.
 
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Remedy, Severity};
@@ -7,7 +7,7 @@ use crate::gpustack::serving::{self, Part};
 use super::facts::{Facts, Workload};
 use super::{about, gap, scale};
 
-/// Parts of GPUStack that run one replica.
+/// Reports the GPUStack server and its supporting workloads if they run a single replica.
 pub fn alone(facts: &Facts<'_>) -> Vec<Finding> {
     let single = facts.workloads.iter().filter(|workload| workload.desired == Some(1));
     single

@@ -1,4 +1,4 @@
-//! `probe-missing`.
+//! Readiness probe check: `probe-missing`.
 
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity};
@@ -7,7 +7,7 @@ use crate::gpustack::components::Loss;
 use super::facts::Facts;
 use super::{about, remedy};
 
-/// Components without a readiness probe.
+/// Reports components that have no readiness probe.
 pub fn missing(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {

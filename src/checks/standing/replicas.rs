@@ -1,4 +1,4 @@
-//! `replicas-not-ready`, `below-ha-replicas`.
+//! Replica count checks: `replicas-not-ready`, `below-ha-replicas`.
 
 use crate::checks::count;
 use crate::document::codes::Code;
@@ -11,7 +11,7 @@ use crate::simulation::extra_pod::{Method, can_add_pod};
 use super::facts::{Facts, Workload};
 use super::{about, at_risk, gap, remedy, scale, spread};
 
-/// Workloads of which fewer replicas are Ready than are wanted.
+/// Reports workloads with fewer Ready replicas than desired.
 pub fn not_ready(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in facts.workloads.iter().filter(|workload| workload.unread.is_none()) {
@@ -57,7 +57,8 @@ pub fn not_ready(facts: &Facts<'_>) -> Vec<Finding> {
     found
 }
 
-/// Whether it is a cache's leader: of its replicas only the one that leads is ever Ready.
+/// Returns whether the workload is a cache's leader Deployment, in which only the elected replica
+/// is ever Ready.
 fn cache_leader(workload: &Workload<'_>) -> bool {
     let labels = workload.deployment.map(|deployment| &deployment.spec.template.metadata.labels);
     workload.id.is_none()
@@ -68,7 +69,7 @@ fn cache_leader(workload: &Workload<'_>) -> bool {
         })
 }
 
-/// To uncordon a node that could hold a replica of the workload and has none.
+/// Suggests uncordoning a node that could run a replica of the workload and has none.
 pub(super) fn uncordon(facts: &Facts<'_>, workload: &Workload<'_>) -> Option<Remedy> {
     let suitable = facts.suitable(workload).unwrap_or_default();
     let node = suitable.iter().find(|node| {
@@ -80,7 +81,7 @@ pub(super) fn uncordon(facts: &Facts<'_>, workload: &Workload<'_>) -> Option<Rem
     Some(remedy(text, Some(facts.kubectl.line(["uncordon", name])), None))
 }
 
-/// What makes the first replica that is not Ready start.
+/// Suggests a fix for the unready replica that is in the worst state.
 fn what_helps(facts: &Facts<'_>, workload: &Workload<'_>) -> Remedy {
     let namespace = workload.key.namespace.as_str();
     let worst = workload
@@ -88,7 +89,7 @@ fn what_helps(facts: &Facts<'_>, workload: &Workload<'_>) -> Remedy {
         .iter()
         .map(|pod| (facts.state(pod), *pod))
         .filter(|((state, _), _)| *state != ReplicaState::Ready)
-        // What ends by itself says least.
+        // A terminating pod goes away on its own, so it says the least about the problem.
         .max_by_key(|((state, _), _)| (*state != ReplicaState::Terminating, *state));
     let Some(((state, _), pod)) = worst else {
         return remedy(
@@ -128,7 +129,7 @@ fn what_helps(facts: &Facts<'_>, workload: &Workload<'_>) -> Remedy {
     }
 }
 
-/// Components with a single replica.
+/// Reports components that run a single replica.
 pub fn below_ha(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {
@@ -172,14 +173,14 @@ pub fn below_ha(facts: &Facts<'_>) -> Vec<Finding> {
     found
 }
 
-/// Has a workload of one replica run more of them, on different nodes; and fewer, where so many find
-/// no node.
+/// Suggests scaling up a single-replica workload across nodes. Also returns fallbacks for when that
+/// many replicas do not fit.
 pub(super) fn standbys(facts: &Facts<'_>, workload: &Workload<'_>) -> (Remedy, Vec<Remedy>) {
     let info = workload.id.map(ComponentId::info);
     let nodes = facts.suitable(workload).map_or(usize::MAX, |nodes| nodes.len());
     let three = info.as_ref().is_some_and(|info| info.loss != Loss::Storage) && nodes > 2;
     let binds = info.as_ref().is_some_and(|info| info.health_port_key.is_some());
-    // Two that bind one port must not be made before something keeps them apart.
+    // Replicas that bind the same host port must be kept on different nodes before scaling up.
     let collide = binds && !spread::enforced(facts.snapshot, workload);
     // Where `kubectl scale` is not enough, as for the NFD master, only the Helm value is advised.
     let can_scale = can_add_pod(facts.snapshot, &workload.key, Method::Scale).is_ok();

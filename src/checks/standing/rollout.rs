@@ -1,4 +1,4 @@
-//! `strategy-recreate`, `surge-port-collision`, `rollout-stalls`.
+//! Rollout checks: `strategy-recreate`, `surge-port-collision`, `rollout-stalls`.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +15,7 @@ use crate::kubernetes::workloads::replica_set;
 use super::facts::{Facts, Workload};
 use super::{about, at_risk, remedy, spread};
 
-/// Whether a rollout may stop every replica before a new one is Ready.
+/// Returns whether a rollout may stop every replica before a new one is Ready.
 pub fn stops_all(workload: &Workload<'_>) -> bool {
     let Some(wanted) = workload.desired else { return false };
     let Some(deployment) = workload.deployment else {
@@ -25,7 +25,7 @@ pub fn stops_all(workload: &Workload<'_>) -> bool {
         || surge::fenceposts(deployment).is_some_and(|(_, unavailable)| unavailable >= wanted)
 }
 
-/// Deployments that a rollout stops as a whole, though they have standbys.
+/// Reports Deployments with several replicas that use the `Recreate` strategy.
 pub fn recreate(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {
@@ -37,15 +37,15 @@ pub fn recreate(facts: &Facts<'_>) -> Vec<Finding> {
         }
         let (id, info) = (workload.id, workload.id.map(ComponentId::info));
         let served = info.is_some_and(|info| info.loss == Loss::Served);
-        // Where a new pod must find its port free, old ones have to go first.
+        // If each replica needs its own node and none is spare, the old pods have to stop first.
         let needs_room = (info.is_some_and(|info| info.health_port_key.is_some())
             || spread::one_a_node(workload))
             && facts.suitable(workload).is_ok_and(|nodes| count(nodes.len()) <= wanted);
         if needs_room {
             continue;
         }
-        // Of the worker the chart means it so: two versions of its API are never served at a time.
-        // Other people's workloads may have such a reason, too.
+        // The chart uses Recreate for the worker on purpose, so that two versions of its API are
+        // never served at once. Workloads outside GPUStack may have a similar reason.
         let severity = match id {
             None | Some(ComponentId::Worker) => Severity::Info,
             _ => Severity::AtRisk,
@@ -67,7 +67,7 @@ pub fn recreate(facts: &Facts<'_>) -> Vec<Finding> {
             }
             false => "during every upgrade it does not work until a new replica runs".to_owned(),
         });
-        // Two versions of the worker would register one API in turn.
+        // With RollingUpdate, two worker versions would take turns registering the same API.
         let key = workload
             .values_key(facts, |home, id, _| values::strategy(home, id, "RollingUpdate"))
             .filter(|_| id != Some(ComponentId::Worker));
@@ -89,7 +89,7 @@ pub fn recreate(facts: &Facts<'_>) -> Vec<Finding> {
     found
 }
 
-/// Rollouts whose new pods find their host port taken.
+/// Reports rollouts whose new pods would find their host port in use.
 pub fn surge_port(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = beside_themselves(facts);
     for workload in &facts.workloads {
@@ -131,7 +131,7 @@ pub fn surge_port(facts: &Facts<'_>) -> Vec<Finding> {
     found
 }
 
-/// DaemonSets whose updates make a new pod beside the old one that has its port.
+/// Reports DaemonSets whose update starts a new pod while the old one still holds the host port.
 fn beside_themselves(facts: &Facts<'_>) -> Vec<Finding> {
     let running = facts.daemon_sets().filter(|set| set.status.desired_number_scheduled > 0);
     running
@@ -180,7 +180,8 @@ fn old_pod_first(workload: &Workload<'_>) -> &'static str {
     }
 }
 
-/// Lets an old pod go first; `strategy` is the field that says how the kind rolls out.
+/// Builds the patch command that makes a rollout stop an old pod first. `strategy` is the name of
+/// the kind's rollout strategy field.
 fn make_room(facts: &Facts<'_>, workload: &str, namespace: &str, strategy: &str) -> String {
     let patch = format!(
         r#"{{"spec":{{"{strategy}":{{"rollingUpdate":{{"maxSurge":0,"maxUnavailable":1}}}}}}}}"#
@@ -188,14 +189,15 @@ fn make_room(facts: &Facts<'_>, workload: &str, namespace: &str, strategy: &str)
     facts.kubectl.line(["patch", workload, "-n", namespace, "--type=merge", "-p", &patch])
 }
 
-/// Rollouts whose first new pod waits for the old ones, which wait for it.
+/// Reports rollouts that deadlock: the new pod does not fit until an old one stops, and no old pod
+/// stops until the new one is Ready.
 pub fn stalls(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {
         let Some(deployment) = workload.deployment else { continue };
         let evidence = match facts.surge(deployment) {
             Surge::Stalls(refusals) => by_reason(refusals),
-            // Said by `surge-port-collision`.
+            // Already reported as `surge-port-collision`.
             Surge::Collides(_) => continue,
             Surge::Free | Surge::Unknown(_) => match homeless(facts, workload, deployment) {
                 Some(why) => vec![why],
@@ -225,7 +227,7 @@ pub fn stalls(facts: &Facts<'_>) -> Vec<Finding> {
     found
 }
 
-/// Why nodes refuse a pod, a line for all that do so for the same reason.
+/// Groups nodes by their reason for rejecting a pod, with one line per reason.
 fn by_reason(refusals: &[(String, String)]) -> Vec<String> {
     let mut nodes: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for (node, why) in refusals {
@@ -234,8 +236,8 @@ fn by_reason(refusals: &[(String, String)]) -> Vec<String> {
     nodes.into_iter().map(|(why, nodes)| format!("{}: {why}", listed(&nodes))).collect()
 }
 
-/// What the scheduler says of a pod that a rollout made beyond those wanted, and that waits for a
-/// node, where no old pod goes before it is Ready.
+/// Returns the scheduler's message for an unscheduled surge pod of a rollout that is in progress
+/// with `maxUnavailable` 0.
 fn homeless(facts: &Facts<'_>, workload: &Workload<'_>, deployment: &Deployment) -> Option<String> {
     let (_, unavailable) = surge::fenceposts(deployment)?;
     let active: Vec<&Pod> =

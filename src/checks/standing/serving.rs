@@ -1,4 +1,4 @@
-//! `webhook-single-endpoint`.
+//! Webhook redundancy check: `webhook-single-endpoint`.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ use crate::kubernetes::called::{Answering, CalledKind};
 use super::facts::{Facts, called_name};
 use super::{gap, remedy, replicas};
 
-/// Webhooks that one pod alone answers, and whose requests are refused without it.
+/// Reports fail-closed webhooks that are served by a single pod.
 pub fn single_endpoint(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = outside(facts);
     for workload in &facts.workloads {
@@ -80,7 +80,8 @@ pub fn single_endpoint(facts: &Facts<'_>) -> Vec<Finding> {
     found
 }
 
-/// A worker outside the cluster is called by one address, however many there are.
+/// Reports the webhooks of a worker that runs outside the cluster. They are called at one URL,
+/// however many workers there are.
 fn outside(facts: &Facts<'_>) -> Vec<Finding> {
     if facts.mode() != Some(Mode::Outside) {
         return Vec::new();
@@ -121,7 +122,7 @@ fn outside(facts: &Facts<'_>) -> Vec<Finding> {
     found
 }
 
-/// What is refused where nobody answers at the Service.
+/// Describes the requests that the API server rejects while the Service has no endpoints.
 fn affected_requests(facts: &Facts<'_>, service: (&str, &str)) -> Vec<String> {
     let snapshot = facts.snapshot;
     let webhooks: Vec<&Webhook> = snapshot

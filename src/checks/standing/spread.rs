@@ -1,5 +1,6 @@
-//! `replicas-share-node`, `replicas-share-zone`, `too-few-nodes`, `spread-without-selector`,
-//! `spread-not-enforced`, `spread-skewed`.
+//! Checks how replicas are spread over nodes and zones: `replicas-share-node`,
+//! `replicas-share-zone`, `too-few-nodes`, `spread-without-selector`, `spread-not-enforced`,
+//! `spread-skewed`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,7 +25,7 @@ use super::{about, at_risk, remedy};
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
 
-/// Replicas by node, of those that stay.
+/// Groups the workload's non-terminating pods by node.
 fn by_node<'a>(workload: &Workload<'a>) -> BTreeMap<&'a str, Vec<&'a Pod>> {
     let mut nodes: BTreeMap<&str, Vec<&Pod>> = BTreeMap::new();
     for pod in workload.pods.iter().filter(|pod| !pod.metadata.terminating()) {
@@ -35,14 +36,14 @@ fn by_node<'a>(workload: &Workload<'a>) -> BTreeMap<&'a str, Vec<&'a Pod>> {
     nodes
 }
 
-/// Whether the pods are replicas of each other. Those of an owner that Kubernetes does not have may
-/// each be another part of it, as a leader and its workers are.
+/// Returns whether the pods are interchangeable replicas. Pods of a custom resource may each have a
+/// different role, such as a leader and its workers.
 fn alike(workload: &Workload<'_>) -> bool {
     workload.template.is_some()
         || matches!(workload.key.kind.as_str(), "ReplicaSet" | "ReplicationController")
 }
 
-/// Replicas that share a node, though there are nodes for each.
+/// Reports replicas that share a node when they could be spread more widely.
 pub fn share_node(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {
@@ -95,14 +96,14 @@ pub fn share_node(facts: &Facts<'_>) -> Vec<Finding> {
     found
 }
 
-/// An uncordon alone moves no pod that runs.
+/// Appends the pod deletion to an uncordon, because an uncordon alone moves no running pod.
 fn then_move(uncordon: Remedy, moved: &Remedy) -> Remedy {
     let both = uncordon.command.as_ref().zip(moved.command.as_ref());
     let command = both.map(|(uncordon, delete)| format!("{uncordon} && {delete}"));
     remedy(format!("{}, then delete one:", uncordon.alone()), command, None)
 }
 
-/// What is left if no command moves a replica off its node.
+/// Builds the fallback advice for when no command moves a replica off `node`.
 fn by_hand(facts: &Facts<'_>, workload: &Workload<'_>, node: &str) -> Remedy {
     let loosen = "free room on another node, or loosen the pods' scheduling rules";
     let Some((labels, spec)) = workload.template else { return Remedy::new(loosen) };
@@ -122,8 +123,8 @@ fn by_hand(facts: &Facts<'_>, workload: &Workload<'_>, node: &str) -> Remedy {
     })
 }
 
-/// Moves one of these pods away: one that is not Ready, else one that leads nothing, if there is
-/// one.
+/// Suggests deleting one of `pods` so that it is rescheduled. Prefers a pod that is not Ready, then
+/// one that is not a leader.
 fn move_one(facts: &Facts<'_>, workload: &Workload<'_>, pods: &[&Pod]) -> Remedy {
     let leads = |pod: &Pod| {
         let holders =
@@ -145,8 +146,8 @@ fn move_one(facts: &Facts<'_>, workload: &Workload<'_>, pods: &[&Pod]) -> Remedy
     )
 }
 
-/// Gives the pods a constraint that keeps them apart, where they have none: new pods take the place
-/// of all.
+/// Suggests adding a topology spread constraint to a Deployment that has none. The patch replaces
+/// all of its pods.
 fn constrain(facts: &Facts<'_>, workload: &Workload<'_>) -> Option<Remedy> {
     let (_, spec) = workload.template?;
     let labels = &workload.deployment?.spec.selector.match_labels;
@@ -167,7 +168,7 @@ fn constrain(facts: &Facts<'_>, workload: &Workload<'_>) -> Option<Remedy> {
     ))
 }
 
-/// Replicas that are all in one zone, though nodes of another could hold them.
+/// Reports replicas that are all in one zone although nodes in another zone could run them.
 pub fn share_zone(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {
@@ -205,7 +206,7 @@ pub fn share_zone(facts: &Facts<'_>) -> Vec<Finding> {
     found
 }
 
-/// Components with more replicas than nodes that could hold one.
+/// Reports components that have more replicas than suitable nodes.
 pub fn too_few_nodes(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in facts.workloads.iter().filter(|workload| workload.id.is_some()) {
@@ -252,7 +253,7 @@ pub fn too_few_nodes(facts: &Facts<'_>) -> Vec<Finding> {
     found
 }
 
-/// Whether a spread constraint counts no pod.
+/// Returns whether a spread constraint's selector matches no pod.
 fn counts_nothing(snapshot: &Snapshot, constraint: &TopologySpreadConstraint) -> bool {
     constraint.label_selector.as_ref().is_none_or(|selector| {
         selectors::empty(selector)
@@ -261,7 +262,8 @@ fn counts_nothing(snapshot: &Snapshot, constraint: &TopologySpreadConstraint) ->
     })
 }
 
-/// Whether something keeps the replicas on different nodes for certain.
+/// Returns whether a hard spread constraint or required anti-affinity keeps the replicas on
+/// different nodes.
 pub(super) fn enforced(snapshot: &Snapshot, workload: &Workload<'_>) -> bool {
     let Some((_, spec)) = workload.template else { return false };
     let spread = spec.topology_spread_constraints.iter().any(|constraint| {
@@ -272,7 +274,7 @@ pub(super) fn enforced(snapshot: &Snapshot, workload: &Workload<'_>) -> bool {
     spread || one_a_node(workload)
 }
 
-/// Whether the replicas prefer different nodes, where the chart can do no more.
+/// Returns whether the replicas have preferred anti-affinity and the chart offers nothing stronger.
 fn preferred(workload: &Workload<'_>) -> bool {
     let chart_can = workload.id.is_none_or(|id| id.info().spread_key.is_some());
     let Some((labels, spec)) = workload.template.filter(|_| !chart_can) else { return false };
@@ -285,7 +287,8 @@ fn preferred(workload: &Workload<'_>) -> bool {
     })
 }
 
-/// Whether each node takes one replica at most, old or new.
+/// Returns whether required anti-affinity limits each node to one replica, including during a
+/// rollout.
 pub(super) fn one_a_node(workload: &Workload<'_>) -> bool {
     let Some((labels, spec)) = workload.template else { return false };
     let terms =
@@ -297,7 +300,7 @@ pub(super) fn one_a_node(workload: &Workload<'_>) -> bool {
     })
 }
 
-/// Spread constraints that spread nothing.
+/// Reports spread constraints that have no effect because their selector is missing or empty.
 pub fn without_selector(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {
@@ -348,7 +351,7 @@ pub fn without_selector(facts: &Facts<'_>) -> Vec<Finding> {
     found
 }
 
-/// Components whose replicas only happen to be on different nodes.
+/// Reports components whose replicas are not required to run on different nodes.
 pub fn not_enforced(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {
@@ -381,7 +384,7 @@ pub fn not_enforced(facts: &Facts<'_>) -> Vec<Finding> {
     found
 }
 
-/// Hard spread constraints that the present placement breaks.
+/// Reports hard spread constraints that the current placement violates.
 pub fn skewed(facts: &Facts<'_>) -> Vec<Finding> {
     let constrained = |workload: &&Workload<'_>| {
         workload.template.is_some_and(|(_, spec)| !spec.topology_spread_constraints.is_empty())

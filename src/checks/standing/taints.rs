@@ -1,4 +1,4 @@
-//! `tolerates-everything`, `taint-not-tolerated`.
+//! Toleration checks: `tolerates-everything`, `taint-not-tolerated`.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use crate::kubernetes::scheduling::{self, NodeChoice, Written};
 use super::facts::Facts;
 use super::{at_risk, remedy};
 
-/// Components that tolerate every taint.
+/// Reports components that tolerate every taint.
 pub fn everything(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in facts.workloads.iter().filter(|workload| workload.id.is_some()) {
@@ -44,7 +44,8 @@ pub fn everything(facts: &Facts<'_>) -> Vec<Finding> {
     found
 }
 
-/// Components that do not tolerate the taint of a node they are on, or wait for.
+/// Reports components that do not tolerate a taint on one of their nodes, or on any node while a
+/// replica is Pending.
 pub fn not_tolerated(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in facts.workloads.iter().filter(|workload| workload.id.is_some()) {
