@@ -1,5 +1,5 @@
-//! `failover-drill`: drains the leader's node, times who takes over, asks meanwhile whether
-//! everything is served, and uncordons.
+//! `failover-drill`: drains the leader's node, times the takeover while probing the aggregated APIs
+//! and webhooks, then uncordons the node.
 
 use std::cell::RefCell;
 use std::convert::Infallible;
@@ -56,25 +56,25 @@ pub struct DrillArgs {
     pub output: OutputFlags,
 }
 
-/// The worker's lease.
+/// The GPUStack worker's lease, which is tested by default.
 const LEASE: &str = "worker.gpustack.ai";
 
-/// How often it asks.
+/// Interval between rounds of probes.
 const TICK: Duration = Duration::from_secs(1);
 
-/// How often it looks at the lease, by which the time without a leader is measured.
+/// Polling interval for the lease, and so the resolution of the measured leader gap.
 const LOOK: Duration = Duration::from_millis(250);
 
-/// Good answers in a row before anything is drained.
+/// Number of probe rounds that must succeed before the drain starts.
 const BEFORE: usize = 3;
 
-/// How long the node may take to be drained, and its pods to be back.
+/// Timeout for the drain and the takeover together.
 const LONGEST: Duration = Duration::from_secs(600);
 
-/// Runs the command; the result is the exit code.
+/// Runs the command and returns the exit code.
 ///
 /// # Errors
-/// A cluster that cannot be read, no such lease, or no kubectl.
+/// Fails if the cluster cannot be read, the lease does not exist, or kubectl is missing.
 pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     printable(&args.output)?;
     look_for_kubectl()?;
@@ -188,7 +188,7 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
     let drill =
         Drill { reader: &reader, kubectl: &kubectl, changes: &changes, lease, served: &served };
     let ended = drill.run(args, &request, &mut report).await;
-    // Whatever happened, the node takes pods again.
+    // Uncordon the node regardless of the outcome.
     let back = changes.put_back();
     report.uncordoned = back.is_ok();
     let mut exit = match ended {
@@ -211,7 +211,7 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
     reported(&report, &args.output, exit)
 }
 
-/// The lease that is meant.
+/// Finds the lease given as `[NAMESPACE/]NAME`, or the worker's lease by default.
 fn chosen<'a>(wanted: Option<&str>, snapshot: &'a Snapshot) -> Result<&'a Lease, Failure> {
     let wanted = wanted.unwrap_or(LEASE);
     let is = |lease: &&Lease| {
@@ -231,7 +231,7 @@ struct Drill<'a> {
     kubectl: &'a Kubectl,
     changes: &'a Changes,
     lease: &'a Lease,
-    /// Paths of the aggregated APIs that the install serves.
+    /// Paths of the aggregated APIs served from the lease's namespace.
     served: &'a [String],
 }
 
@@ -284,7 +284,7 @@ impl Drill<'_> {
         Ok(u8::from(report.because.is_some()))
     }
 
-    /// Drains the node, and asks until another replica has led for a while.
+    /// Drains the node, and keeps probing until another replica has led for a while.
     async fn drained(
         &self,
         args: &DrillArgs,
@@ -329,7 +329,8 @@ impl Drill<'_> {
                     self.ask(probe).await;
                 }
                 let late = started.elapsed() > LONGEST;
-                // A while longer, as what fails does so when the new leader has begun.
+                // Keep probing after the takeover: failures tend to appear once the new leader
+                // starts.
                 let led = followed.borrow().to.is_some()
                     && started.elapsed() > args.max_gap.min(Duration::from_secs(15)) + TICK * 5;
                 let too_long = since.elapsed() > args.max_gap + TICK * 5;
@@ -345,11 +346,11 @@ impl Drill<'_> {
         Ok(if drained { Ended::Drained } else { Ended::Hangs })
     }
 
-    /// Follows the lease until nobody waits for it any more.
+    /// Polls the lease and records the takeover. Runs until the future is dropped.
     async fn follow(&self, started: Instant, followed: &RefCell<Followed>) -> Infallible {
         let from = &self.lease.spec.holder_identity;
-        // A leader that goes without a word leaves its name: the lease then stands until somebody
-        // else takes it.
+        // A leader that exits without releasing the lease remains its holder until another replica
+        // takes over, so the gap is measured from the last renewal.
         let mut renewed = (self.lease.spec.renew_time, Instant::now());
         let runs_out = u64::try_from(self.lease.spec.lease_duration_seconds).unwrap_or_default();
         let runs_out = Duration::from_secs(runs_out);
@@ -378,9 +379,9 @@ impl Drill<'_> {
                 }
             } else {
                 let gap = renewed.1.elapsed();
-                // Sooner than the lease runs out only who finds it released takes it over
-                // (`k8s.io/client-go/tools/leaderelection`, tryAcquireOrRenew). It may have stood
-                // empty for less than a look.
+                // A lease can be taken over before it expires only if it was released
+                // (`k8s.io/client-go/tools/leaderelection`, tryAcquireOrRenew). The release may
+                // have happened between two polls.
                 followed.released |= gap < runs_out;
                 followed.gap = Some(gap);
                 followed.after = Some(started.elapsed());
@@ -411,7 +412,7 @@ impl Drill<'_> {
                 vec!["get".to_owned(), "--raw".to_owned(), path.clone()],
             ));
         }
-        // Creates nothing: webhooks for pods are asked all the same.
+        // A server-side dry run creates nothing, but still calls the pod admission webhooks.
         let create =
             ["run", "gpustack-ha-drill", "--image=none", "--restart=Never", "--dry-run=server"]
                 .map(str::to_owned);
@@ -441,27 +442,27 @@ impl Drill<'_> {
     }
 }
 
-/// Something that is asked again and again.
+/// An availability check that is repeated during the drill.
 struct Probe {
-    /// Arguments of kubectl; none where this program asks itself, over the connection that it has.
+    /// kubectl arguments. If empty, the request goes over this program's existing connection.
     words: Vec<String>,
     good: Instant,
     result: ProbeResult,
 }
 
-/// How the drain of a drill ended.
+/// The outcome of the drill's drain.
 enum Ended {
-    /// Something was not answered before it.
+    /// A probe failed before the drain started.
     Refused(String),
-    /// Somebody wanted the drill to end.
+    /// A signal interrupted the drill.
     Stopped(Signal),
-    /// Pods are left.
+    /// `kubectl drain` failed or timed out.
     Hangs,
-    /// The node was emptied.
+    /// The drain finished.
     Drained,
 }
 
-/// What became of the lease.
+/// The observed takeover of the lease.
 #[derive(Default)]
 struct Followed {
     released: bool,

@@ -7,8 +7,8 @@
 //! ```text
 //! arguments ──► answer ──► reading ──► snapshot ──► install ──► checks ──► document ──► output ──► exit code
 //! ```
-//! A new question is a file here that implements [`answer::Question`], and a line of the table
-//! below.
+//! To add a read-only command, implement [`answer::Question`] in a new module and list it in the
+//! `questions!` call below.
 
 pub mod common;
 pub mod control_plane;

@@ -1,4 +1,4 @@
-//! `snapshot`: all that the commands read, in one file.
+//! `snapshot`: saves every object that the commands read to one file.
 
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, BufWriter};
@@ -36,10 +36,10 @@ pub struct SnapshotArgs {
     pub source: SourceFlags,
 }
 
-/// Runs the command; the result is the exit code.
+/// Runs the command and returns the exit code.
 ///
 /// # Errors
-/// The cluster or a file cannot be read, or the file cannot be written.
+/// Fails if the cluster or an input file cannot be read, or the output cannot be written.
 pub async fn run(args: &SnapshotArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     if args.source.explain_rbac {
         let kubectl = Kubectl::new(connection.repeat());
@@ -89,7 +89,7 @@ pub async fn run(args: &SnapshotArgs, connection: &ConnectionFlags) -> Result<u8
     Ok(0)
 }
 
-/// Says on standard error what a live cluster did not give.
+/// Reports on stderr what could not be read from a live cluster.
 fn tell(snapshot: &Snapshot) {
     if snapshot.source == Source::Files {
         return;
@@ -97,7 +97,7 @@ fn tell(snapshot: &Snapshot) {
     for kind in Kind::ALL {
         for (scope, outcome) in snapshot.objects.coverage(*kind) {
             let Err(missing) = outcome else { continue };
-            // What a namespace did give is not missing in it, and the cluster stands for the rest.
+            // A forbidden cluster-wide list is reported once, not again for each namespace.
             if *scope == Scope::Cluster || missing.reason != Reason::Forbidden {
                 crate::tell!("note: {}", crate::text::harmless(&missing.to_string(), false));
             }
@@ -105,7 +105,7 @@ fn tell(snapshot: &Snapshot) {
     }
 }
 
-/// Writes a file beside the one meant, and puts it in its place when it is whole.
+/// Writes the snapshot atomically, through a temporary file in the same directory.
 fn replace(path: &Path, snapshot: &Snapshot) -> io::Result<()> {
     let mut name = std::ffi::OsString::from(".");
     name.push(path.file_name().ok_or(io::ErrorKind::InvalidInput)?);
@@ -114,7 +114,7 @@ fn replace(path: &Path, snapshot: &Snapshot) -> io::Result<()> {
     let file = create(&beside)?;
     let written = fill(file, snapshot).and_then(|()| fs::rename(&beside, path));
     if written.is_err() {
-        // The error that counts is the first.
+        // Ignore cleanup errors so that the original error is returned.
         let _ = fs::remove_file(&beside);
     }
     written
@@ -126,7 +126,7 @@ fn fill(file: File, snapshot: &Snapshot) -> io::Result<()> {
     out.into_inner().map_err(io::IntoInnerError::into_error)?.sync_all()
 }
 
-/// Creates a file that does not exist yet, for its owner alone.
+/// Creates a new file that only its owner can access.
 fn create(path: &Path) -> io::Result<File> {
     let mut options = OpenOptions::new();
     options.write(true).create_new(true);

@@ -1,4 +1,4 @@
-//! `stuck`: which drains do not end now, and why.
+//! `stuck`: shows which ongoing drains are blocked, and why.
 
 use std::time::Instant;
 

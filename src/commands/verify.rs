@@ -1,4 +1,4 @@
-//! `verify`: whether GPUStack's control plane is highly available, as one list.
+//! `verify`: runs a checklist of whether GPUStack's control plane is highly available.
 
 use clap::{Args, value_parser};
 
@@ -104,7 +104,8 @@ impl Question for VerifyArgs {
         request: &Request,
     ) -> Result<(Verification, Verdict), Failure> {
         let namespace = request.namespace.as_deref();
-        // The general rules are for clusters without an install, not for a namespace beside it.
+        // The generic checks are for clusters without GPUStack. If it is installed in another
+        // namespace than `-n`, report that instead.
         let beside = namespace.is_some() && matches!(found, Found::None);
         if beside && !matches!(install::find(snapshot, None, None), Found::None) {
             return Err(no_install(None, namespace));

@@ -1,4 +1,4 @@
-//! `version`: what this is, and what the cluster is.
+//! `version`: prints the versions of this tool and of the cluster.
 
 use std::io::{self, Write};
 
@@ -36,7 +36,7 @@ pub enum VersionFormat {
     Yaml,
 }
 
-/// Versions of Kubernetes whose control plane every prediction of the tests was held against.
+/// Kubernetes versions whose real control plane the tests' predictions were checked against.
 pub const PROVEN_WITH: &[&str] = &["v1.36.3"];
 
 /// What `version` says.
@@ -69,12 +69,12 @@ struct Server {
     version: Option<String>,
 }
 
-/// Runs the command; the result is the exit code.
+/// Runs the command and returns the exit code.
 ///
-/// As with kubectl, this tool's own version is printed even if the cluster does not answer.
+/// Like kubectl, prints the client version even if the cluster is unreachable.
 ///
 /// # Errors
-/// The cluster does not answer.
+/// Fails if the cluster is unreachable.
 pub async fn run(args: &VersionArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     let server = if args.client { Ok(None) } else { server(connection).await.map(Some) };
     let (server, failure) = match server {

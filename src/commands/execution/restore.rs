@@ -1,8 +1,8 @@
-//! What a command has changed in the cluster, and the way back. One owner of it, whatever ends the
-//! command: an answer, an error, a panic, Ctrl-C, the end of its terminal, SIGTERM.
+//! Tracks a command's changes to the cluster and undoes them however the command ends: success,
+//! error, panic, Ctrl-C, SIGHUP or SIGTERM.
 //!
-//! What is done is read from the cluster: kubectl ends well, too, where a cordon or an uncordon was
-//! refused (`k8s.io/kubectl/pkg/cmd/drain/drain.go`, RunCordonOrUncordon).
+//! Cordon state is read back from the cluster, because kubectl exits 0 even if a cordon or uncordon
+//! was refused (`k8s.io/kubectl/pkg/cmd/drain/drain.go`, RunCordonOrUncordon).
 
 use std::panic;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -21,26 +21,26 @@ use crate::commands::execution::child::{Kubectl, said};
 use crate::commands::execution::say;
 use crate::commands::execution::way_out::Words;
 
-/// Seconds to wait before each attempt to uncordon: what refused the last one may be on its way
-/// back, such as a webhook that the drain moved.
+/// Delay in seconds before each attempt to undo or uncordon. Failures can be temporary, for example
+/// while a webhook that the drain evicted restarts.
 const ATTEMPTS: [u64; 5] = [0, 1, 2, 4, 8];
 
-/// How long one request for the way back may take.
+/// Timeout flag for cordon, uncordon and undo requests.
 const TIMEOUT: &str = "--request-timeout=10s";
 
-/// The exit code of a panic, as Rust has it where it does not abort.
+/// Rust's exit code for a panic that unwinds.
 const PANICKED: u8 = 101;
 
-/// What becomes of a cordon at the end.
+/// What happens to the cordon when the command ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Afterwards {
-    /// It stays: the work on the node follows.
+    /// The node stays cordoned for the maintenance that follows.
     Stays,
-    /// It is taken back.
+    /// The node is uncordoned.
     Uncordoned,
 }
 
-/// What was changed in the cluster. Whatever ends its life takes it back.
+/// A guard that records changes to the cluster and undoes them on drop.
 #[derive(Debug)]
 pub struct Changes {
     shared: Arc<Shared>,
@@ -58,19 +58,19 @@ struct Shared {
 
 #[derive(Debug, Default)]
 struct State {
-    /// Nodes that may be cordoned by this command.
+    /// Nodes that this command may have cordoned.
     cordoned: Vec<String>,
-    /// What kubectl has to run to put back what a way out changed.
+    /// kubectl commands that undo the remediation.
     undo: Vec<Words>,
-    /// The process that drains.
+    /// Process ID of the running `kubectl drain`.
     child: Option<u32>,
     interrupts: usize,
 }
 
 impl Changes {
-    /// Nothing yet. From now on this is told of every signal and panic.
+    /// Creates an empty guard, and installs its signal handler and panic hook.
     pub fn begin(kubectl: Kubectl, pasted: kubectl::Kubectl, afterwards: Afterwards) -> Self {
-        // Lines of what happens take its place.
+        // Timestamped log lines replace the progress indicator from here on.
         Progress::forbid();
         let (stop, stopped) = watch::channel(None);
         let state = Mutex::default();
@@ -79,7 +79,7 @@ impl Changes {
         signals::tell(move |signal| told.asked_to_end(signal));
         let told = Arc::clone(&shared);
         let print = panic::take_hook();
-        // Released builds abort after this, others unwind: this ends both alike.
+        // Release builds abort after the hook and others unwind. Exiting here makes both the same.
         panic::set_hook(Box::new(move |panic| {
             print(panic);
             let _ = told.put_back();
@@ -88,18 +88,18 @@ impl Changes {
         Self { shared, stopped }
     }
 
-    /// Waits until somebody wants this command to end.
+    /// Waits for a termination signal.
     pub async fn stopped(&self) -> Signal {
         let mut stopped = self.stopped.clone();
         let asked = stopped.wait_for(Option::is_some).await.map(|signal| *signal);
         match asked {
             Ok(Some(signal)) => signal,
-            // Nobody can ask any more.
+            // The sender is gone, so no signal can arrive.
             _ => std::future::pending().await,
         }
     }
 
-    /// What wanted this command to end, if anything did.
+    /// Returns the termination signal, if one was received.
     pub fn signal(&self) -> Option<Signal> {
         *self.stopped.borrow()
     }
@@ -107,7 +107,7 @@ impl Changes {
     /// Cordons the nodes.
     ///
     /// # Errors
-    /// One of them is not cordoned, and why.
+    /// Fails if a node is not cordoned afterwards.
     pub fn cordon(&self, nodes: &[String]) -> Result<(), Failure> {
         self.shared.state().cordoned = nodes.to_vec();
         let words = [&["cordon".to_owned(), TIMEOUT.to_owned()], nodes].concat();
@@ -122,45 +122,45 @@ impl Changes {
         }
     }
 
-    /// Names what puts back the changes that are made from now on, in place of what was named
-    /// before.
+    /// Replaces the undo commands. Call this before making the changes that they undo.
     pub fn will_undo(&self, undo: Vec<Words>) {
         self.shared.state().undo = undo;
     }
 
-    /// Leaves the changes in the cluster; gives the command lines that put them back.
+    /// Keeps the remediation in place, and returns the command lines that would undo it.
     pub fn leave(&self) -> Vec<String> {
         let undo = std::mem::take(&mut self.shared.state().undo);
         undo.iter().map(|words| self.shared.pasted.line(words)).collect()
     }
 
-    /// Runs a kubectl to its end.
+    /// Runs a kubectl command and returns its stdout.
     ///
     /// # Errors
-    /// It fails.
+    /// Fails if kubectl cannot be started or exits with an error.
     pub async fn run(&self, words: &[String]) -> Result<String, Failure> {
         self.shared.kubectl.run(words).await
     }
 
-    /// Starts the kubectl that drains.
+    /// Spawns `kubectl drain`, and records its process ID so that it can be killed.
     ///
     /// # Errors
-    /// There is none.
+    /// Fails if kubectl cannot be started.
     pub fn start(&self, words: &[String]) -> Result<Child, Failure> {
         let child = self.shared.kubectl.start(words)?;
         self.shared.state().child = child.id();
         Ok(child)
     }
 
-    /// Notes that this kubectl has ended.
+    /// Records that `kubectl drain` has exited.
     pub fn ended(&self) {
         self.shared.state().child = None;
     }
 
-    /// Takes back what is not to stay.
+    /// Kills any running drain, undoes the remediation, and uncordons unless the cordon should
+    /// stay.
     ///
     /// # Errors
-    /// What is left, and why.
+    /// Fails if a change could not be undone.
     pub fn put_back(&self) -> Result<(), Failure> {
         self.shared.put_back()
     }
@@ -187,8 +187,8 @@ impl Shared {
         self.uncordon().and(undone)
     }
 
-    /// Puts back what a way out changed. What refuses it may be on its way back, such as a webhook
-    /// that the drain moved.
+    /// Runs the undo commands, with retries because a webhook that the drain evicted may still be
+    /// restarting.
     fn undo(&self) -> Result<(), Failure> {
         let mut left: Result<(), Failure> = Ok(());
         for pause in ATTEMPTS {
@@ -251,7 +251,7 @@ impl Shared {
         left
     }
 
-    /// Which of the nodes are cordoned.
+    /// Returns those of `nodes` that are currently cordoned.
     fn cordoned(&self, nodes: &[String]) -> Result<Vec<String>, Failure> {
         let columns = "-o=custom-columns=NAME:.metadata.name,CORDONED:.spec.unschedulable";
         let words = ["get", "nodes", "--no-headers", "--ignore-not-found", TIMEOUT, columns];
@@ -270,20 +270,20 @@ impl Shared {
         Ok(cordoned.filter_map(|row| row.first().map(|name| (*name).to_owned())).collect())
     }
 
-    /// Ends kubectl: no further eviction is sent.
+    /// Kills kubectl so that it sends no more evictions.
     fn end_child(&self) {
         let child = self.state().child.take();
         #[cfg(unix)]
         if let Some(id) = child.and_then(|id| rustix::process::Pid::from_raw(id.cast_signed())) {
-            // Its group: a plugin that gets credentials belongs to it. It may have ended.
+            // Kill the whole group, to include credential plugins. It may have exited already.
             let _ = rustix::process::kill_process_group(id, rustix::process::Signal::KILL);
         }
         #[cfg(not(unix))]
         let _ = child;
     }
 
-    /// The first time the command ends in order; Ctrl-C once more ends it at once. A terminal that
-    /// is closed sends its signal more than once, so that hastens nothing.
+    /// Handles a signal. The first one starts an orderly shutdown, and a second Ctrl-C exits
+    /// immediately. Other repeated signals do not, because a closing terminal sends several.
     fn asked_to_end(&self, signal: Signal) {
         let interrupts = {
             let mut state = self.state();
@@ -304,7 +304,7 @@ impl Shared {
         }
     }
 
-    /// Ends the process now, with the command that takes back what is left.
+    /// Exits immediately, after printing the commands that undo the remaining changes.
     fn abandon(&self, exit: u8) -> ! {
         self.end_child();
         self.tell_left();
@@ -324,12 +324,13 @@ impl Shared {
     }
 }
 
-/// Whether a refusal stays one: by missing permissions, a policy or a webhook that answers.
+/// Returns whether retrying is pointless, because RBAC, a policy or a webhook denied the request.
 fn is_final(refusal: &str) -> bool {
     ["is forbidden:", "denied the request"].iter().any(|words| refusal.contains(words))
 }
 
-/// Why a node is not as wanted, in the API server's words where kubectl passed them on.
+/// Explains why a cordon or uncordon had no effect, quoting the API server if kubectl printed its
+/// error.
 fn refusal(wanted: &str, node: &str, errors: &str) -> String {
     let named = format!("node \"{node}\": ");
     let words = errors.lines().find_map(|line| line.split_once(&named).map(|(_, words)| words));
@@ -350,10 +351,11 @@ mod tests {
 
     use super::*;
 
-    /// Names the folder of a kubectl for the process that panics.
+    /// Environment variable that marks the panicking child process and names the fake kubectl's
+    /// directory.
     const PANICS_IN: &str = "GPUSTACK_HA_TEST_PANICS_IN";
 
-    /// A kubectl that knows which node is cordoned.
+    /// A fake kubectl that records which node is cordoned.
     const KUBECTL: &str = "#!/bin/sh\ncd \"$(dirname \"$0\")\"\ncase $1 in\n  cordon) echo \
         \"$3 true\" > nodes ;;\n  uncordon) echo \"$3 <none>\" > nodes ;;\n  get) cat nodes \
         ;;\nesac\n";

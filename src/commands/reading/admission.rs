@@ -1,5 +1,5 @@
-//! Has the API server try what a drain does, without storing it: each eviction, and each
-//! replacement as its controller would create it.
+//! Server-side dry runs of a drain: each eviction, and each replacement pod as its controller would
+//! create it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -19,10 +19,10 @@ use crate::kubernetes::drain::{self, DrainFlags, Filtered};
 use crate::kubernetes::workloads::stateful_set::Made;
 use crate::kubernetes::workloads::{self, Owner, stateful_set};
 
-/// Requests that are under way at once.
+/// Maximum number of concurrent requests.
 const SIDE_BY_SIDE: usize = 6;
 
-/// The rights that it takes: verb and resource.
+/// Returns the verb and resource of each permission that the dry runs need.
 pub fn rights(flags: &DrainFlags) -> &'static [(&'static str, &'static str)] {
     match flags.disable_eviction {
         true => &[("create", "pods"), ("delete", "pods")],
@@ -30,8 +30,8 @@ pub fn rights(flags: &DrainFlags) -> &'static [(&'static str, &'static str)] {
     }
 }
 
-/// Asks about the pods that the drain of these nodes removes, and keeps the answers in the
-/// snapshot. What cannot be asked is among them.
+/// Dry-runs the eviction and replacement of each pod that the drain removes. Stores the responses
+/// in the snapshot, along with what could not be checked.
 pub async fn ask(reader: &Reader, snapshot: &mut Snapshot, nodes: &[String], flags: &DrainFlags) {
     let _progress = (reader.verbose() == 0)
         .then(|| Progress::new("having the API server try the drain", Instant::now()));
@@ -80,8 +80,8 @@ pub async fn ask(reader: &Reader, snapshot: &mut Snapshot, nodes: &[String], fla
     snapshot.answers = Arc::new(answers);
 }
 
-/// The answers to the requests about these pods. Where one of a namespace meets a missing permission, no
-/// more are sent there.
+/// Sends the dry-run requests and returns the responses. One request per namespace goes first, and
+/// the rest are skipped in namespaces where it lacked permission.
 async fn tried<'a>(
     reader: &Reader,
     requests: Vec<(&'a Pod, DryRun)>,
@@ -117,8 +117,8 @@ async fn tried<'a>(
     answered
 }
 
-/// What pods have in common whose replacements are created alike: namespace, kind and name of the
-/// controller, and with a StatefulSet the pod's own name.
+/// Returns a key shared by pods with identical replacements: the namespace, the controller's kind
+/// and name, and for a StatefulSet the pod's name.
 fn made_like(pod: &Pod) -> (String, String, String, String) {
     let owner = pod.metadata.controller();
     let (kind, name) =
@@ -127,8 +127,8 @@ fn made_like(pod: &Pod) -> (String, String, String, String) {
     (pod.metadata.namespace.to_string(), kind, name, own)
 }
 
-/// One creation for each kind of replacement, and the pods that each stands for. What controllers
-/// make that Kubernetes itself does not have is theirs to know.
+/// Builds one create request per distinct replacement, and returns the pods that each represents.
+/// Skips pods of third-party controllers, whose replacements are unknown.
 async fn creations<'a>(
     reader: &Reader,
     snapshot: &Snapshot,
@@ -167,9 +167,9 @@ async fn creations<'a>(
     (created.into_iter().flatten().collect(), alike)
 }
 
-/// The pod that a controller creates (`pkg/controller/controller_utils.go`, GetPodFromTemplate;
-/// `pkg/controller/statefulset/stateful_set_utils.go`, newStatefulSetPod), but for its name: the
-/// old pod of a StatefulSet still has it.
+/// Builds the pod that a controller would create (`pkg/controller/controller_utils.go`,
+/// GetPodFromTemplate; `pkg/controller/statefulset/stateful_set_utils.go`, newStatefulSetPod). The
+/// name is always generated, because a StatefulSet's old pod still holds the real one.
 fn replacement(set: &Value, owner: &OwnerReference, pod: &str) -> Value {
     let template = &set["spec"]["template"];
     let mut metadata = json!({

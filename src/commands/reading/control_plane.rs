@@ -1,4 +1,4 @@
-//! What tells where the control plane runs.
+//! Reads the objects that show where the control plane runs.
 
 use crate::cluster::kinds::Kind;
 use crate::cluster::live::Reader;
@@ -6,7 +6,7 @@ use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::commands::common::failure::Failure;
 use crate::kubernetes::control_plane;
 
-/// What is asked for first, beside the nodes.
+/// Returns the lists to request in the first batch, along with the nodes.
 pub fn first() -> [(Kind, Scope); 2] {
     [
         (Kind::Pod, Scope::Namespace("kube-system".to_owned())),
@@ -14,10 +14,11 @@ pub fn first() -> [(Kind, Scope); 2] {
     ]
 }
 
-/// What follows from that: OpenShift has its etcd elsewhere, and installers keep more of it.
+/// Reads the remaining objects: OpenShift's etcd pods, which have their own namespace, and
+/// installer-specific data.
 ///
 /// # Errors
-/// The server was never reached, or does not accept the credential.
+/// Fails if the server was never reached or rejects the credentials.
 pub async fn rest(reader: &Reader, snapshot: &mut Snapshot) -> Result<(), Failure> {
     if snapshot.namespaces.find("", "openshift-etcd").is_some()
         || snapshot.pods.seen_in("kube-system").is_empty()
@@ -28,15 +29,16 @@ pub async fn rest(reader: &Reader, snapshot: &mut Snapshot) -> Result<(), Failur
     of_installers(reader, snapshot).await
 }
 
-/// What installers keep of it: k0s its members of etcd, kubeadm the address of the API.
+/// Reads installer-specific data: k0s's etcd members and kubeadm's control plane endpoint.
 ///
 /// # Errors
-/// The server was never reached, or does not accept the credential.
+/// Fails if the server was never reached or rejects the credentials.
 pub async fn of_installers(reader: &Reader, snapshot: &mut Snapshot) -> Result<(), Failure> {
     if control_plane::k0s(snapshot) {
         reader.read(&[(Kind::EtcdMember, Scope::Cluster)], snapshot).await?;
     } else if snapshot.nodes.all().is_ok() {
-        // Nobody else has any, and who may not list them need not learn of them.
+        // Only k0s has this kind. Mark it as read, so that other clusters need no permission for
+        // it.
         snapshot.objects.cover(Kind::EtcdMember, Scope::Cluster, Ok(()));
     }
     snapshot.control_plane_endpoint = reader.control_plane_endpoint().await;

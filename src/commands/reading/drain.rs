@@ -1,4 +1,5 @@
-//! What `drain-preflight` reads.
+//! Reads the objects needed to predict a drain, in stages: the pods on the drained nodes determine
+//! which namespaces and kinds are read next.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +19,7 @@ use crate::simulation::trace;
 
 use crate::commands::reading::{account, begin, called_namespaces, one_namespace, parts};
 
-/// What it lists.
+/// Returns the RBAC permissions needed to predict a drain.
 pub fn rights() -> Rights {
     let kinds = [
         Kind::Node,
@@ -62,7 +63,7 @@ pub fn rights() -> Rights {
     ];
     Rights {
         kinds: kinds.into_iter().collect(),
-        // Where a replacement lands hangs on the pods of every node.
+        // Scheduling a replacement depends on the pods of every node.
         everywhere: &[Kind::Pod],
         secrets: false,
         kubeadm: true,
@@ -70,24 +71,26 @@ pub fn rights() -> Rights {
     }
 }
 
-/// Above this many nodes one list of all pods is less than one list each.
+/// Maximum number of nodes whose pods are listed separately. Above it, one cluster-wide list is
+/// cheaper.
 const NODES_EACH: usize = 8;
 
-/// Which drain is asked about.
+/// The drain to read objects for.
 #[derive(Clone, Copy, Debug)]
 pub struct Question<'a> {
-    /// The nodes named.
+    /// Node names from the command line.
     pub names: &'a [String],
-    /// Whether each node is drained alone.
+    /// Whether each node is assessed on its own (`--each`).
     pub each: bool,
-    /// kubectl's flags.
+    /// The `kubectl drain` flags.
     pub flags: &'a DrainFlags,
 }
 
-/// Reads what the question needs. `choose` gives the nodes meant, from a snapshot with all nodes.
+/// Reads the objects for a drain. `choose` selects the nodes to drain from a snapshot that contains
+/// all nodes.
 ///
 /// # Errors
-/// There is no connection, or `choose` finds no nodes.
+/// Fails if the connection or `choose` fails.
 pub async fn read(
     connection: &ConnectionFlags,
     question: &Question<'_>,
@@ -97,10 +100,10 @@ pub async fn read(
     Ok((snapshot, nodes))
 }
 
-/// The same, with what reads on.
+/// Like `read`, but also returns the reader for further requests.
 ///
 /// # Errors
-/// There is no connection, or `choose` finds no nodes.
+/// Fails if the connection or `choose` fails.
 pub async fn with_reader(
     connection: &ConnectionFlags,
     question: &Question<'_>,
@@ -114,9 +117,9 @@ pub async fn with_reader(
         (Kind::ApiService, Scope::Cluster),
         (Kind::CustomResourceDefinition, Scope::Cluster),
         (Kind::Deployment, Scope::Cluster),
-        // They tell which pods stay.
+        // DaemonSets determine which pods the drain leaves in place.
         (Kind::DaemonSet, Scope::Cluster),
-        // A pod that names none may get the default one.
+        // A pod without a priority class may get the global default.
         (Kind::PriorityClass, Scope::Cluster),
     ];
     let pods = |nodes: &[String]| -> Vec<(Kind, Scope)> {
@@ -131,7 +134,7 @@ pub async fn with_reader(
     if question.names.is_empty() {
         reader.read(&pods(&nodes), &mut snapshot).await?;
     }
-    // A way out may add flags: what they let the drain take is read, too.
+    // A remediation may add flags, so also cover the pods that those flags would remove.
     let flags = match question.each {
         true => question.flags.clone(),
         false => DrainFlags {
@@ -153,7 +156,8 @@ pub async fn with_reader(
     }
     read_namespaced(&reader, &mut snapshot, &nodes, question, removed).await?;
     if !question.each && nodes.iter().any(|node| control_plane::may_belong(&snapshot, node)) {
-        // Who may not list the pods of a node learns which right that takes.
+        // If listing a node's pods was refused, ask cluster-wide so that the error names the
+        // permission that is needed.
         let refused = nodes.iter().any(|node| snapshot.pods.on_node(node).is_err());
         let pods =
             if refused { Scope::Cluster } else { Scope::Namespace("kube-system".to_owned()) };
@@ -166,7 +170,7 @@ pub async fn with_reader(
     Ok((reader, snapshot, nodes))
 }
 
-/// Namespaces of the pods that the drain removes.
+/// Returns the namespaces of the pods that the drain removes.
 fn removed_namespaces(
     snapshot: &Snapshot,
     nodes: &[String],
@@ -206,7 +210,7 @@ async fn read_namespaced(
         removed_namespaces(snapshot, nodes, flags)
     };
     if removed.is_empty() {
-        // Whether another replica of a model answers, the pods of other nodes tell.
+        // Pods on other nodes show whether another replica of the model is serving.
         let serves =
             |node: &String| snapshot.pods.seen_on(node).any(|pod| models::of(pod).is_some());
         if nodes.iter().any(serves) {
@@ -216,7 +220,7 @@ async fn read_namespaced(
     }
     let mut release = called_namespaces(snapshot);
     release.extend(removed.iter().cloned());
-    // Where a replacement lands hangs on the pods of every node.
+    // Scheduling a replacement depends on the pods of every node.
     let mut whole = vec![Kind::Pod];
     whole.extend(creation::policies(snapshot));
     let owners = [
@@ -225,7 +229,7 @@ async fn read_namespaced(
         Kind::StatefulSet,
         Kind::Job,
         Kind::PodDisruptionBudget,
-        // They take away the replicas that a remedy would add.
+        // An HPA would revert replicas that a remediation adds.
         Kind::HorizontalPodAutoscaler,
         Kind::ResourceQuota,
         Kind::LimitRange,
@@ -239,7 +243,7 @@ async fn read_namespaced(
     read_for_creation(reader, snapshot, nodes, &removed).await?;
     read_storage(reader, snapshot, nodes, flags).await?;
     if question.each {
-        // Who is preempted differs from node to node: all that may be.
+        // Preemption victims differ per drained node, so cover every possible victim.
         let mut priorities = snapshot.pods.seen().iter().map(|pod| preemption::priority(&pod.spec));
         let first = priorities.next();
         if priorities.any(|other| Some(other) != first) {
@@ -252,8 +256,8 @@ async fn read_namespaced(
     read_victims(reader, snapshot, nodes, flags).await
 }
 
-/// Reads what becomes of pods that replacements preempt, if there may be any. Which those are hangs
-/// on what is read.
+/// Reads the objects related to pods that replacements may preempt. Repeats until no new namespace
+/// appears, because the victims depend on what has been read.
 async fn read_victims(
     reader: &Reader,
     snapshot: &mut Snapshot,
@@ -275,7 +279,7 @@ async fn read_victims(
     }
 }
 
-/// Reads what becomes of pods that are preempted in the namespaces.
+/// Reads the objects that determine what happens to preempted pods in these namespaces.
 async fn read_owners(
     reader: &Reader,
     snapshot: &mut Snapshot,
@@ -298,7 +302,8 @@ async fn read_owners(
     parts(reader, snapshot, &whole, &[(&kinds, namespaces)]).await
 }
 
-/// Whether a pod asks for a resource that no node has: then a class of devices may stand for it.
+/// Returns whether a pod requests an extended resource that no node advertises. A DeviceClass may
+/// provide it.
 fn unlisted(snapshot: &Snapshot, spec: &PodSpec) -> bool {
     let listed = |name: &str| {
         let mut nodes = snapshot.nodes.seen().iter();
@@ -308,8 +313,7 @@ fn unlisted(snapshot: &Snapshot, spec: &PodSpec) -> bool {
     asked.iter().any(|(name, count)| *count > 0 && name.contains('/') && !listed(name))
 }
 
-/// Reads what the volumes and dynamic resource claims of the evicted pods hang on, if they have
-/// any.
+/// Reads the objects behind the evicted pods' volumes and resource claims, if they have any.
 async fn read_storage(
     reader: &Reader,
     snapshot: &mut Snapshot,
@@ -365,8 +369,7 @@ async fn read_storage(
     if claims.is_empty() && !disks {
         return Ok(());
     }
-    // A claim that is made anew has a class too, and one that is missing is made by its
-    // StatefulSet.
+    // A StatefulSet recreates a missing claim, and the new claim needs its StorageClass.
     let statefully = claims.iter().any(|namespace| {
         let sets = snapshot.stateful_sets.in_namespace(namespace);
         sets.is_ok_and(|sets| sets.iter().any(|set| !set.spec.volume_claim_templates.is_empty()))
@@ -385,7 +388,7 @@ async fn read_storage(
     reader.read(&wanted, snapshot).await?;
     let mut drivers = snapshot.csi_nodes.seen().iter().flat_map(|node| &node.spec.drivers);
     if drivers.any(|driver| driver.allocatable.count.is_some()) {
-        // A node's limit counts the volumes of all its pods, whatever their namespace.
+        // A node's volume limit counts the volumes of all its pods, in any namespace.
         reader.read(&[(Kind::PersistentVolumeClaim, Scope::Cluster)], snapshot).await?;
         reader
             .read(
@@ -397,7 +400,7 @@ async fn read_storage(
     Ok(())
 }
 
-/// Reads what decides whether new pods are created, as far as the pods of the nodes name it.
+/// Reads the ServiceAccounts and RuntimeClasses that replacements need in order to be admitted.
 async fn read_for_creation(
     reader: &Reader,
     snapshot: &mut Snapshot,
@@ -408,7 +411,7 @@ async fn read_for_creation(
     let (mut accounts, mut runtimes) = (BTreeSet::new(), false);
     let pods = nodes.iter().flat_map(|node| snapshot.pods.on_node(node).into_iter().flatten());
     for pod in pods.filter(|pod| removed.contains(pod.metadata.namespace.as_str())) {
-        // The template can name another account or class than the pod, as in a rollout.
+        // The template can name a different account or class than the pod, as during a rollout.
         let owner = workloads::owner(snapshot, pod);
         for spec in
             std::iter::once(&*pod.spec).chain(owner.template().map(|template| &*template.spec))

@@ -1,5 +1,8 @@
-//! What each command reads from a live API server: what its question needs, and no more. One file
-//! per command.
+//! Loads snapshots from files or a live API server. Each command lists only what it needs.
+//!
+//! `drain` reads for drain predictions, and `admission` adds server-side dry runs. `views` reads
+//! for the status commands, `whole` reads everything, and `control_plane` adds the control plane's
+//! objects to any of them. This module has the helpers that they share.
 
 pub mod admission;
 pub mod control_plane;
@@ -26,17 +29,16 @@ use crate::text::harmless;
 
 use crate::commands::common::failure::Failure;
 
-/// Up to so many namespaces are read by a list each, however small the cluster is.
+/// Number of namespaces that are always listed separately, however small the cluster is.
 const NAMESPACES_EACH: usize = 3;
 
-/// Where an install is looked for if searching everywhere is forbidden.
+/// Namespace to search for GPUStack when a cluster-wide search is forbidden.
 const USUAL_NAMESPACE: &str = "gpustack-system";
 
-/// Connects, and begins a snapshot with these parts.
+/// Connects to the cluster and starts a snapshot with the lists in `first`.
 ///
 /// # Errors
-/// The kubeconfig cannot be used, or the server cannot be reached or does not accept the
-/// credential.
+/// Fails if the kubeconfig is unusable, or the server is unreachable or rejects the credentials.
 pub async fn begin(
     flags: &ConnectionFlags,
     first: &[(Kind, Scope)],
@@ -47,7 +49,7 @@ pub async fn begin(
     Ok((reader, snapshot))
 }
 
-/// Says on standard error what each list took, where that is asked for.
+/// Prints the size and duration of each list request to stderr, in verbose mode only.
 pub fn account(reader: &Reader) {
     if reader.verbose() == 0 {
         return;
@@ -71,14 +73,14 @@ pub fn account(reader: &Reader) {
         time: asked.iter().map(|asked| asked.time).sum(),
     });
     let style = Style { color: false, width: usize::MAX, ascii: false, headers: true };
-    // Whoever closed standard error does not want it.
+    // These statistics are optional, so ignore a closed stderr.
     let _ = table.write(&style, &mut io::stderr().lock());
 }
 
-/// Reads the files given.
+/// Reads a snapshot from the `-f` files.
 ///
 /// # Errors
-/// What cannot be read or understood, or is not the whole cluster, as it claims.
+/// Fails if a file cannot be read or parsed, or if files declared complete are not.
 pub fn from_files(source: &SourceFlags) -> Result<Snapshot, Failure> {
     let mut snapshot = from_files_in_part(source)?;
     match snapshot.contradiction.take() {
@@ -87,10 +89,11 @@ pub fn from_files(source: &SourceFlags) -> Result<Snapshot, Failure> {
     }
 }
 
-/// The same, where what is not the whole cluster may still prove something.
+/// Like `from_files`, but accepts files wrongly declared complete, which can still prove a drain
+/// unsafe. The error is left in the snapshot's `contradiction`.
 ///
 /// # Errors
-/// What cannot be read or understood.
+/// Fails if a file cannot be read or parsed.
 pub fn from_files_in_part(source: &SourceFlags) -> Result<Snapshot, Failure> {
     let names: Vec<String> = source
         .filename
@@ -109,13 +112,12 @@ pub fn from_files_in_part(source: &SourceFlags) -> Result<Snapshot, Failure> {
     Ok(snapshot)
 }
 
-/// The namespace to look in where looking everywhere is forbidden: the one asked for, or the usual
-/// one.
+/// Returns the namespace to use when cluster-wide lists are forbidden: `-n`, or GPUStack's default.
 pub fn one_namespace(flags: &ConnectionFlags) -> String {
     flags.namespace.clone().unwrap_or_else(|| USUAL_NAMESPACE.to_owned())
 }
 
-/// Namespaces of the Services that the API server calls.
+/// Returns the namespaces of the Services behind webhooks and aggregated APIs.
 pub fn called_namespaces(snapshot: &Snapshot) -> BTreeSet<String> {
     let webhooks =
         snapshot.mutating_webhooks.seen().iter().chain(snapshot.validating_webhooks.seen());
@@ -129,7 +131,7 @@ pub fn called_namespaces(snapshot: &Snapshot) -> BTreeSet<String> {
     called.chain(apis).chain(conversions).map(|service| service.namespace.clone()).collect()
 }
 
-/// Kinds, and the namespaces in which they are wanted.
+/// Kinds to list, and the namespaces to list them in.
 pub type Part<'a> = (&'a [Kind], &'a BTreeSet<String>);
 
 fn each((kinds, namespaces): &Part<'_>) -> Vec<(Kind, Scope)> {
@@ -137,19 +139,19 @@ fn each((kinds, namespaces): &Part<'_>) -> Vec<(Kind, Scope)> {
     kinds.iter().flat_map(|kind| scopes().map(|scope| (*kind, scope))).collect()
 }
 
-/// Reads kinds of the whole cluster, and parts of others side by side with them: each namespace, or
-/// the whole cluster where that takes fewer requests and is allowed.
+/// Lists the `whole` kinds cluster-wide and `parts` per namespace, concurrently. A part is listed
+/// cluster-wide instead if that takes fewer requests and is allowed.
 ///
 /// # Errors
-/// The server was never reached, or does not accept the credential.
+/// Fails if the server was never reached or rejects the credentials.
 pub async fn parts(
     reader: &Reader,
     snapshot: &mut Snapshot,
     whole: &[Kind],
     parts: &[Part<'_>],
 ) -> Result<(), Failure> {
-    // A list of the whole cluster takes a request for each of its pages. Most kinds have about as
-    // many objects as there are Deployments.
+    // A cluster-wide list takes one request per page. The number of Deployments is a fair estimate
+    // of the size of most kinds.
     let pages = snapshot.deployments.seen().len() / live::PAGE_SIZE;
     let mut wanted: Vec<(Kind, Scope)> = whole.iter().map(|kind| (*kind, Scope::Cluster)).collect();
     let mut refused = Vec::new();

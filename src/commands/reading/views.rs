@@ -1,4 +1,5 @@
-//! What the views read: lists of the cluster, and lists of the install's namespaces.
+//! Reads the objects for the status commands: cluster-scoped kinds, and namespaced kinds in the
+//! installation's namespaces.
 
 use std::collections::BTreeSet;
 
@@ -13,24 +14,24 @@ use crate::kubernetes::{host_ports, surge};
 
 use crate::commands::reading::{account, begin, control_plane, one_namespace, parts};
 
-/// What a view asks for.
+/// The objects that a status command needs.
 #[derive(Clone, Copy, Debug)]
 pub struct Wanted {
-    /// Kinds that live in no namespace.
+    /// Cluster-scoped kinds.
     pub cluster: &'static [Kind],
-    /// Kinds of the install's namespaces.
+    /// Kinds to list in the installation's namespaces.
     pub namespaced: &'static [Kind],
-    /// Whether it matters who else binds host ports on the nodes of the components.
+    /// Whether to read other pods that may hold a host port that a component needs.
     pub ports: bool,
-    /// Whether all namespaces are asked about.
+    /// Whether to read all namespaces (`-A`).
     pub all: bool,
-    /// Whether it is about the cluster, too: its control plane, and every workload where there is
-    /// no install.
+    /// Whether to also read the cluster's control plane, and all workloads if GPUStack is not
+    /// installed.
     pub cluster_too: bool,
 }
 
 impl Wanted {
-    /// What it lists.
+    /// Returns the RBAC permissions needed to read these objects.
     pub fn rights(&self) -> Rights {
         let kinds = self.cluster.iter().chain(self.namespaced).copied();
         Rights {
@@ -51,10 +52,10 @@ impl Wanted {
     }
 }
 
-/// Reads what a view asks for, about the install named, or all of those found.
+/// Reads the wanted objects for the installation named by `release`, or for all installations.
 ///
 /// # Errors
-/// The server cannot be reached, or does not accept the credential.
+/// Fails if the server is unreachable or rejects the credentials.
 pub async fn read(
     connection: &ConnectionFlags,
     release: Option<&str>,
@@ -105,7 +106,7 @@ pub async fn read(
         components.chain([install.namespace.to_owned()])
     })
     .collect();
-    // Without a worker, DaemonSets tell where the install is.
+    // Without a worker, only DaemonSets identify the installation, so always read `-n`.
     namespaces.extend(connection.namespace.clone());
     if namespaces.is_empty() {
         namespaces.insert(namespace);
@@ -119,8 +120,8 @@ pub async fn read(
     Ok(snapshot)
 }
 
-/// The pods that may have a host port that a component needs: all, where a rollout may put a new
-/// pod anywhere; else those on the nodes of its pods that are not Ready.
+/// Returns the pod lists needed to detect host port conflicts: all pods if a rollout may surge onto
+/// any node, and otherwise the pods on nodes where a pod with a host port is not Ready.
 fn neighbours(snapshot: &Snapshot, namespaces: &BTreeSet<String>) -> Vec<(Kind, Scope)> {
     let mut deployments = snapshot.deployments.seen().iter().filter(|deployment| {
         namespaces.contains(deployment.metadata.namespace.as_str())
@@ -143,8 +144,8 @@ fn neighbours(snapshot: &Snapshot, namespaces: &BTreeSet<String>) -> Vec<(Kind, 
     nodes.into_iter().map(|node| (Kind::Pod, Scope::Node(node.to_owned()))).collect()
 }
 
-/// The namespace to look for the install in: the one asked for, or the usual one where looking
-/// everywhere is forbidden.
+/// Returns the namespace to search for the installation: `-n`, or GPUStack's default if a
+/// cluster-wide search is forbidden. `None` means all namespaces.
 pub fn namespace_of(snapshot: &Snapshot, connection: &ConnectionFlags) -> Option<String> {
     let everywhere = snapshot.deployments.all().is_ok();
     let usual = || {

@@ -1,4 +1,4 @@
-//! What `snapshot` reads: all that any command reads.
+//! Reads every kind that any command uses.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use crate::commands::common::rights::Rights;
 
 use crate::commands::reading::{account, begin, called_namespaces, control_plane, one_namespace};
 
-/// What it lists.
+/// Returns the RBAC permissions needed to read every kind.
 pub fn rights() -> Rights {
     Rights {
         kinds: Kind::ALL.iter().copied().collect(),
@@ -22,12 +22,12 @@ pub fn rights() -> Rights {
     }
 }
 
-/// Reads every kind in the whole cluster; where that is forbidden, in the namespaces that matter.
+/// Lists every kind cluster-wide, falling back to the relevant namespaces where that is forbidden.
 ///
 /// # Errors
-/// There is no connection.
+/// Fails if the connection fails.
 pub async fn read(connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-    // Those that few clusters have are read where something shows that this one does.
+    // These kinds are rare, so they are listed only if the cluster shows signs of having them.
     let few = [Kind::EtcdMember, Kind::NodeClaim, Kind::Machine];
     let every = Kind::ALL.iter().filter(|kind| !few.contains(kind));
     let all: Vec<_> = every.map(|kind| (*kind, Scope::Cluster)).collect();
@@ -59,7 +59,7 @@ pub async fn read(connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
     reader.read(&drainers::set_in(&snapshot, &nodes), &mut snapshot).await?;
     for kind in [Kind::NodeClaim, Kind::Machine] {
         if snapshot.objects.covered(Kind::Node, &Scope::Cluster) && !snapshot.objects.tried(kind) {
-            // No node shows that there are any.
+            // No node indicates that this kind is in use, so record it as empty.
             snapshot.objects.cover(kind, Scope::Cluster, Ok(()));
         }
     }

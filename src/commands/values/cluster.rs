@@ -1,4 +1,4 @@
-//! What the values depend on, from the cluster.
+//! Reads the cluster state that the `values` commands need.
 
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
@@ -14,7 +14,7 @@ use crate::gpustack::install::{self, Found, Install};
 use crate::render::yaml;
 use crate::values::source::Source;
 
-/// Kinds that are read.
+/// Kinds that the `values` commands list.
 pub const KINDS: [Kind; 4] = [
     Kind::Node,
     Kind::Deployment,
@@ -22,10 +22,10 @@ pub const KINDS: [Kind; 4] = [
     Kind::ValidatingWebhookConfiguration,
 ];
 
-/// Reads the nodes, and what tells the install.
+/// Reads the nodes and the objects that identify the installation.
 ///
 /// # Errors
-/// The cluster cannot be reached, or the files cannot be read.
+/// Fails if the cluster is unreachable or the files cannot be read.
 pub async fn read(
     source: &SourceFlags,
     connection: &ConnectionFlags,
@@ -42,10 +42,10 @@ pub async fn read(
     Ok((Some(reader), snapshot))
 }
 
-/// The install; `None` where there is none, or none can be told.
+/// Finds the installation. Returns `None` if there is none or it cannot be determined.
 ///
 /// # Errors
-/// There are several, and nobody says which.
+/// Fails if there are several and the user picks none.
 pub fn install<'a>(
     snapshot: &'a Snapshot,
     release: Option<&str>,
@@ -59,10 +59,10 @@ pub fn install<'a>(
     }
 }
 
-/// The values of the running release, as `helm get values -o yaml` prints them.
+/// Returns the installed release's values, as `helm get values -o yaml` prints them.
 ///
 /// # Errors
-/// There is no such release, or its Secret cannot be read.
+/// Fails if the release does not exist or its Secret cannot be read.
 pub async fn installed(
     reader: &Reader,
     install: Option<&Install<'_>>,
@@ -98,7 +98,8 @@ pub async fn installed(
     Ok(Source::text(&format!("release {release} ({namespace})"), String::from_utf8_lossy(&text)))
 }
 
-/// The release's namespace; `namespaceOverride` moves the worker alone.
+/// Returns the release's namespace. Prefers a component other than the worker, because
+/// `namespaceOverride` moves only the worker.
 fn namespace_of<'a>(install: &Install<'a>) -> &'a str {
     let other = install.components.iter().find(|(id, _)| *id != ComponentId::Worker);
     other.map_or(install.namespace, |(_, deployment)| deployment.metadata.namespace.as_str())

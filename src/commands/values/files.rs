@@ -1,4 +1,4 @@
-//! Values files, read and written.
+//! Reads and writes values files.
 
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read, Write};
@@ -9,13 +9,13 @@ use tempfile::NamedTempFile;
 use crate::commands::common::failure::Failure;
 use crate::values::source::{Source, Unreadable};
 
-/// More than this is no values file.
+/// Maximum size of a values file, in bytes.
 const LARGEST: u64 = 64 << 20;
 
-/// Reads a values file; `-` is standard input.
+/// Reads a values file, or stdin for `-`.
 ///
 /// # Errors
-/// It cannot be read, or holds no text.
+/// Fails if the file cannot be read or is not text.
 pub fn open(path: &Path) -> Result<Source, Unreadable> {
     let (name, bytes) = if path.as_os_str() == "-" {
         ("standard input".to_owned(), read(io::stdin().lock()))
@@ -44,10 +44,10 @@ fn read(reader: impl Read) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// Writes a file that does not exist yet.
+/// Writes a new file.
 ///
 /// # Errors
-/// It exists, or cannot be written.
+/// Fails if the file exists or cannot be written.
 pub fn create(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
     let mut file = OpenOptions::new().write(true).create_new(true).open(path).map_err(|error| {
         if error.kind() == io::ErrorKind::AlreadyExists {
@@ -60,10 +60,10 @@ pub fn create(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
     file.write_all(bytes).map_err(|error| unwritten(path, &error))
 }
 
-/// Writes over a file, whole or not at all; what a link leads to stays behind it.
+/// Replaces a file atomically, keeping its permissions. For a symlink, replaces the target.
 ///
 /// # Errors
-/// It cannot be written.
+/// Fails if the file cannot be written.
 pub fn replace(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
     let written = || {
         let path = fs::canonicalize(path)?;

@@ -1,4 +1,4 @@
-//! `values lint --fix`: shows what it would change, and changes it when told to.
+//! `values lint --fix`: shows a diff of the fixes and applies it after confirmation.
 
 use std::io::{self, BufRead, IsTerminal, Write};
 use std::path::PathBuf;
@@ -12,11 +12,11 @@ use crate::values::source::Source;
 
 use crate::commands::values::files;
 
-/// Shows the difference, and writes the files if that is wanted. Tells whether they are as they
-/// should be now.
+/// Prints the diff, and writes the files if the user agrees. Returns `false` if there were fixes
+/// that were not written.
 ///
 /// # Errors
-/// A file cannot be written.
+/// Fails if a file cannot be written.
 pub fn offer(paths: &[PathBuf], old: &[Source], new: &Mended, yes: bool) -> Result<bool, Failure> {
     let Mended { sources: new, withheld } = new;
     for why in withheld {
@@ -48,7 +48,7 @@ pub fn offer(paths: &[PathBuf], old: &[Source], new: &Mended, yes: bool) -> Resu
     Ok(true)
 }
 
-/// The difference as `diff -u` prints it.
+/// Returns a unified diff, as `diff -u` prints it.
 fn difference(old: &Source, new: &Source) -> String {
     let diff = TextDiff::from_lines(&old.text, &new.text)
         .unified_diff()

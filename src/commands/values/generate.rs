@@ -1,4 +1,4 @@
-//! `values generate`: a values file for a cluster.
+//! `values generate`: writes highly available Helm values for a cluster.
 
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -44,11 +44,11 @@ pub struct GenerateArgs {
     pub install: InstallFlags,
 }
 
-/// Runs the command; the result is the exit code.
+/// Runs the command and returns the exit code.
 ///
 /// # Errors
-/// The nodes cannot be counted; an install that takes no values; a file that exists, or cannot be
-/// written.
+/// Fails if the nodes cannot be counted, the installation is not configured through values, or the
+/// output file exists or cannot be written.
 pub async fn run(args: &GenerateArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     if args.source.explain_rbac {
         let kubectl = Kubectl::new(connection.repeat());
@@ -99,7 +99,7 @@ async fn site(args: &GenerateArgs, connection: &ConnectionFlags) -> Result<Site,
     Ok(site)
 }
 
-/// Why an install takes no values.
+/// Returns the reason why Helm values cannot configure the installation, if any.
 fn unreachable_by_values(install: &Install<'_>) -> Option<&'static str> {
     match install.mode {
         Mode::Chart => None,

@@ -1,4 +1,4 @@
-//! `values lint`: what is wrong with values files.
+//! `values lint`: checks Helm values files for mistakes.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -92,10 +92,10 @@ pub struct LintArgs {
     pub output: OutputFlags,
 }
 
-/// Runs the command; the result is the exit code.
+/// Runs the command and returns the exit code.
 ///
 /// # Errors
-/// No file, or one that helm would refuse; a cluster that cannot be read.
+/// Fails if no file is given, Helm would reject a file, or the cluster cannot be read.
 pub async fn run(args: &LintArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     if args.source.explain_rbac {
         let kubectl = Kubectl::new(connection.repeat());
@@ -119,14 +119,14 @@ pub async fn run(args: &LintArgs, connection: &ConnectionFlags) -> Result<u8, Fa
         false => (None, None),
     };
     let release = args.install.release.as_deref();
-    // Files are judged whatever is installed.
+    // Without `--installed`, files are linted independently of any installation.
     let install = match &snapshot {
         Some(snapshot) if args.installed => cluster::install(snapshot, release, connection)?,
         _ => None,
     };
     if let Some(reader) = &reader {
         if args.installed {
-            // Files given besides are what an upgrade would add.
+            // The files override the installed values, as they would in an upgrade.
             sources.insert(
                 0,
                 cluster::installed(reader, install.as_ref(), release, connection).await?,
@@ -146,7 +146,7 @@ pub async fn run(args: &LintArgs, connection: &ConnectionFlags) -> Result<u8, Fa
     Ok(exit(document.verdict, Some(args.fail_on)))
 }
 
-/// What is known of the release before its files are read.
+/// Returns what the flags and the installation say about the release, before any file is read.
 fn known(args: &LintArgs, install: Option<&Install<'_>>) -> Release {
     let installed = install.and_then(Install::home).unwrap_or_default();
     let version = args.chart_version.as_deref().map_or(installed.version, version);
@@ -161,7 +161,7 @@ fn known(args: &LintArgs, install: Option<&Install<'_>>) -> Release {
     }
 }
 
-/// Offers the fixes; the exit code is that of the files as they are afterwards.
+/// Offers the fixes, and returns the exit code for the files as they are afterwards.
 fn mend(
     args: &LintArgs,
     sources: Vec<Source>,
@@ -190,14 +190,14 @@ fn no_file(args: &LintArgs) -> Failure {
     Failure::usage("no values file given", Some(hint.to_owned()))
 }
 
-/// The nodes, where they are known.
+/// Returns the nodes to check replica counts against, from `--nodes` or the snapshot.
 fn nodes<'a>(args: &LintArgs, snapshot: Option<&'a Snapshot>) -> Result<Nodes<'a>, Failure> {
     let Some(snapshot) = snapshot else {
         return Ok(args.nodes.map_or(Nodes::Unknown, Nodes::Count));
     };
     match snapshot.nodes.all() {
         Ok(_) => Ok(args.nodes.map_or(Nodes::Of(snapshot), Nodes::Count)),
-        // The values are what was asked for.
+        // The user asked only for the installed values, so unreadable nodes are not an error.
         Err(_) if args.installed && args.cluster.is_none() => {
             Ok(args.nodes.map_or(Nodes::Unknown, Nodes::Count))
         }
@@ -208,7 +208,7 @@ fn nodes<'a>(args: &LintArgs, snapshot: Option<&'a Snapshot>) -> Result<Nodes<'a
     }
 }
 
-/// What is wrong, worst first.
+/// Converts faults to findings, most severe first.
 fn findings(args: &LintArgs, releases: &[Values], faults: Vec<Fault>) -> Vec<Finding> {
     let sources = sources(releases);
     let mut findings: Vec<Finding> = faults.into_iter().map(|fault| told(sources, fault)).collect();
@@ -219,7 +219,7 @@ fn findings(args: &LintArgs, releases: &[Values], faults: Vec<Fault>) -> Vec<Fin
     findings
 }
 
-/// The files, which all releases share.
+/// Returns the source files, which all releases share.
 fn sources(releases: &[Values]) -> &[Source] {
     releases.first().map(|values| &*values.sources).unwrap_or_default()
 }
@@ -270,7 +270,7 @@ fn document(
     document.summarized(releases.iter().all(|values| values.root.entries.is_empty()))
 }
 
-/// A fault as every document has findings.
+/// Converts a lint fault to a finding with a source location.
 fn told(sources: &[Source], fault: Fault) -> Finding {
     let source = &sources[fault.at.file];
     let excerpt = source.excerpt(fault.at.start, fault.at.end);

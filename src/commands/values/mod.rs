@@ -1,4 +1,7 @@
-//! `values`: the chart's values, checked and written.
+//! `values`: checks and generates Helm values for GPUStack's operator.
+//!
+//! `lint` and `generate` are the subcommands, and `fix` implements `lint --fix`. `cluster` and
+//! `files` do their I/O. The rules themselves are in `crate::values`.
 
 mod cluster;
 mod files;
@@ -31,10 +34,10 @@ pub enum ValuesCommand {
     Generate(Box<generate::GenerateArgs>),
 }
 
-/// Runs the command; the result is the exit code.
+/// Runs the command and returns the exit code.
 ///
 /// # Errors
-/// A wrong question; a file or a cluster that cannot be read.
+/// Fails on invalid arguments, or an unreadable file or cluster.
 pub async fn run(args: &ValuesArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     match &args.command {
         ValuesCommand::Lint(args) => lint::run(args, connection).await,
@@ -48,7 +51,7 @@ impl From<Unreadable> for Failure {
     }
 }
 
-/// What the commands list; `installed` is the Secret of the release.
+/// Returns the RBAC permissions of the `values` commands. `installed` adds the release's Secret.
 fn rights(installed: bool) -> Rights {
     Rights {
         kinds: cluster::KINDS.into(),
@@ -59,7 +62,7 @@ fn rights(installed: bool) -> Rights {
     }
 }
 
-/// At least one node.
+/// Parses a node count, which must be at least 1.
 fn nodes(text: &str) -> Result<usize, String> {
     text.parse()
         .ok()
