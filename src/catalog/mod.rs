@@ -1,5 +1,9 @@
-//! Knowledge about other software, as data: the operators that own pods and PDBs, and the
-//! controllers that drain nodes.
+//! Knowledge about other software, as data.
+//!
+//! - `operators` describes the operators that own pods and PDBs.
+//! - `drainers` describes the controllers that drain nodes.
+//! - `data_directories` lists the mount paths where applications keep their data.
+//! - `singletons` lists the applications that must not run two pods.
 
 pub mod data_directories;
 pub mod drainers;

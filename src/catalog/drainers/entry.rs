@@ -1,4 +1,4 @@
-//! What is known of a drainer.
+//! The types that describe a drainer in the catalog.
 
 use crate::document::drained_by::{Afterwards, DrainedBy};
 use crate::kubernetes::drain::{DrainFlags, Exception};
@@ -6,165 +6,165 @@ use crate::kubernetes::drain::{DrainFlags, Exception};
 use super::marks::Mark;
 use crate::document::words::minutes;
 
-/// A drainer. Its values are its defaults.
+/// A tool or controller that drains nodes, described with its default settings.
 #[derive(Clone, Copy, Debug)]
 pub struct Drainer {
-    /// Its name behind `--by`.
+    /// Its name as a value of `--by`.
     pub name: &'static str,
-    /// Other names for it there.
+    /// Aliases accepted by `--by`.
     pub also: &'static [&'static str],
-    /// What it is in a sentence, such as `an EKS node group update`.
+    /// Display name for use in a sentence, such as `an EKS node group update`.
     pub title: &'static str,
-    /// For how many minutes it asks for pods that may not go; `None`: until somebody acts.
+    /// Drain timeout in minutes. `None` means that it retries blocked evictions indefinitely.
     pub patience: Option<u64>,
-    /// Where something else is set in the cluster.
+    /// Where the cluster can override the timeout.
     pub limit: Limit,
-    /// What comes then.
+    /// What it does when the timeout expires.
     pub end: End,
     /// Whether a node that it skips stays cordoned.
     pub keeps_cordon: bool,
-    /// The pods that it takes.
+    /// Which pods it evicts.
     pub pods: Pods,
-    /// In which order they go.
+    /// The order in which it evicts pods.
     pub order: Order,
-    /// The percentage of its nodes that it drains at a time. It always drains one at least.
+    /// Percentage of its nodes that it drains concurrently, with a minimum of one node.
     pub percent_at_once: usize,
-    /// Whether a new node comes, and when.
+    /// Whether and when it creates a replacement node.
     pub new_node: NewNode,
-    /// What becomes of the old one.
+    /// What happens to the drained node.
     pub old_node: OldNode,
     /// Whether it cordons all of its nodes before it drains the first one.
     pub cordons_all: bool,
-    /// What it asks of disruption budgets before it begins.
+    /// What it requires of PDBs before it starts.
     pub demands: Demand,
-    /// What it says when it gives up, or goes on past a budget, and where.
+    /// The message it reports when it gives up or bypasses a PDB, and where that appears.
     pub says: &'static str,
-    /// Its own settings that help.
+    /// The drainer's settings to suggest as remedies.
     pub settings: &'static [Setting],
-    /// What neither its documentation nor a source tells, and what is supposed.
+    /// Assumptions about behavior that neither its documentation nor its source code specifies.
     pub open: &'static [&'static str],
-    /// The label that tells to which of its pools a node belongs.
+    /// The node label that names the node pool.
     pub pool: Option<&'static str>,
-    /// By any of these the nodes are known that it drains.
+    /// Marks that identify the nodes it manages. Any one is sufficient.
     pub owns: &'static [Mark],
-    /// By any of these a node is known that it drains now.
+    /// Marks that identify a node it is currently draining. Any one is sufficient.
     pub busy: &'static [Mark],
-    /// The names under which it writes to the API server.
+    /// The field manager names that it uses when writing to the API server.
     pub writes: &'static [&'static str],
-    /// What this was read from.
+    /// The sources for this entry.
     pub sources: &'static [&'static str],
 }
 
-/// Which object says for how long a drainer waits.
+/// The object that configures a drainer's timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Limit {
-    /// None that can be read.
+    /// No readable object configures it.
     Fixed,
     /// `terminationGracePeriod` of the node's NodeClaim.
     NodeClaim,
     /// The drain timeout of the node's Machine.
     Machine,
-    /// A flag of a DaemonSet whose name holds this, and the one with which it goes on after that.
+    /// Command-line flags of the drainer's DaemonSet.
     DaemonSet {
-        /// The part of its name.
+        /// A substring of the DaemonSet's name.
         name: &'static str,
-        /// The flag with a time.
+        /// The flag that sets the timeout.
         flag: &'static str,
-        /// The flag to go on.
+        /// The flag that makes it proceed after the timeout.
         force: &'static str,
     },
 }
 
-/// What comes at the end of its patience.
+/// What a drainer does when its timeout expires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// It has no end.
+    /// It has no timeout.
     Never,
-    /// The run stops, with nodes half done.
+    /// It aborts the run, leaving some nodes unfinished.
     Fails,
-    /// The pod is deleted past its budget, and the run goes on.
+    /// It deletes the pod despite its PDB and continues.
     Breaks,
-    /// This node is left out, and the run goes on.
+    /// It skips the node and continues.
     Skips,
-    /// It does not begin while a pod may not go.
+    /// It does not start while any pod cannot be evicted.
     Refuses,
 }
 
-/// Which pods it takes, where that is not what `kubectl drain --force` takes.
+/// Which pods a drainer evicts, relative to `kubectl drain --force`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pods {
-    /// All but those of DaemonSets and static ones.
+    /// All pods except DaemonSet pods and static pods.
     All,
-    /// The same; one without a controller ends the drain.
+    /// Like `All`, but a pod without a controller aborts the drain.
     Managed,
-    /// Those of DaemonSets, too; it waits for those with `karpenter.sh/do-not-disrupt`.
+    /// DaemonSet pods too. It waits for pods with `karpenter.sh/do-not-disrupt`.
     Karpenter,
-    /// It does not begin with a pod that has no controller, local data, or a mark against it.
+    /// It does not start if a pod has no controller, has local data, or is marked as not evictable.
     Movable,
-    /// Those with a GPU alone.
+    /// Only pods that use a GPU.
     Accelerated,
-    /// None: it waits until they end by themselves.
+    /// None. It waits for pods to finish on their own.
     Awaited,
-    /// All of them end with the machine, at once.
+    /// All pods are killed at once when the machine stops.
     Killed,
 }
 
-/// In which order pods go.
+/// The order in which a drainer evicts pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
     /// All at once.
     Together,
-    /// One group after the other.
+    /// One group at a time.
     Groups(&'static str),
 }
 
-/// What is asked of every disruption budget of the cluster before the first node is touched.
+/// The precondition that every PDB in the cluster must meet before the first node is drained.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Demand {
     Nothing,
-    /// That it can allow an eviction.
+    /// The PDB must be able to allow an eviction in principle.
     Possible,
-    /// That it allows one now.
+    /// The PDB must allow an eviction now.
     Now,
 }
 
-/// Whether a new node comes.
+/// Whether and when a replacement node is created.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NewNode {
     None,
-    /// It is Ready before the old one is drained.
+    /// The replacement is Ready before the old node is drained.
     First,
-    /// As many as there are old ones are Ready before the first of these is drained.
+    /// Replacements for all old nodes are Ready before the first one is drained.
     AllFirst,
-    /// It comes once the old one is gone.
+    /// The replacement is created after the old node is removed.
     Last,
-    /// It is made for the pods that stay Pending.
+    /// A node is created for pods that stay Pending.
     WhenPending,
 }
 
-/// What becomes of the old node.
+/// What happens to a node after it is drained.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OldNode {
-    /// It is deleted, with its disks.
+    /// The node is deleted along with its disks.
     Gone,
-    /// It comes back by its name, with an empty disk.
+    /// The node returns under the same name with an empty disk.
     Wiped,
-    /// It comes back as it was.
+    /// The node returns unchanged.
     Returns,
 }
 
-/// A setting of its own.
+/// A drainer setting to suggest as a remedy.
 #[derive(Clone, Copy, Debug)]
 pub struct Setting {
-    /// What it does.
+    /// Description of the setting's effect.
     pub text: &'static str,
-    /// The words of a command, with `{node}`, `{pool}`, `{machine}` and `{namespace}` for what they are
-    /// about; empty for none. What only the user knows stands in capitals.
+    /// Command template, or empty if there is none. `{node}`, `{pool}`, `{machine}` and
+    /// `{namespace}` are substituted. Values that the user must supply are in capitals.
     pub command: &'static str,
 }
 
 impl Drainer {
-    /// What others are given as far as they do the same.
+    /// The entry for `kubectl drain`, which also provides the defaults for other entries.
     pub(super) const KUBECTL: Self = Self {
         name: "kubectl",
         also: &[],
@@ -190,7 +190,7 @@ impl Drainer {
         sources: &["kubernetes/kubectl: `pkg/drain/drain.go`, `pkg/drain/filters.go`"],
     };
 
-    /// Which pods it takes, as rules read it.
+    /// Converts the drainer's pod selection into the drain flags that the rules use.
     pub fn flags(&self) -> DrainFlags {
         DrainFlags {
             force: self.pods != Pods::Managed,
@@ -201,14 +201,14 @@ impl Drainer {
                 Pods::Accelerated => Some(Exception::Accelerated),
                 Pods::Awaited => Some(Exception::All),
             },
-            // Of what should have ended a minute ago Karpenter takes no notice
+            // Karpenter ignores pods that are more than a minute past their deletion time
             // (kubernetes-sigs/karpenter: `pkg/utils/pod/scheduling.go`, IsStuckTerminating).
             skip_wait_for_delete_timeout: i64::from(self.pods == Pods::Karpenter) * 60,
             ..DrainFlags::default()
         }
     }
 
-    /// What a sentence begins with.
+    /// Returns the title with its article capitalized, for the start of a sentence.
     pub fn subject(&self) -> String {
         match self.title.strip_prefix('a') {
             Some(rest) if rest.starts_with([' ', 'n']) => format!("A{rest}"),
@@ -216,23 +216,24 @@ impl Drainer {
         }
     }
 
-    /// For how long it tries, such as `15 min` or `1 h`.
+    /// Formats the timeout, such as `15 min` or `1 h`.
     pub fn waits(&self) -> Option<String> {
         self.patience.map(minutes)
     }
 
-    /// Whether one run of it replaces all nodes of a pool, so that each may delay or end it.
+    /// Returns whether one run replaces all nodes of a pool, so that any node can delay or abort
+    /// it.
     pub fn replaces_pools(&self) -> bool {
         let comes = matches!(self.new_node, NewNode::First | NewNode::AllFirst | NewNode::Last);
         self.pool.is_some() && comes && self.end != End::Skips
     }
 
-    /// Whether a node that it drains does not come back with what it held.
+    /// Returns whether a drained node loses its local data.
     pub fn loses_disks(&self) -> bool {
         self.old_node != OldNode::Returns
     }
 
-    /// How findings speak of it.
+    /// Returns the description of this drainer that findings use.
     pub fn in_findings(&self) -> DrainedBy {
         let afterwards = match self.old_node {
             OldNode::Gone => Afterwards::Deleted,

@@ -1,4 +1,4 @@
-//! How a drainer is told from a node, and from the controllers that run.
+//! Detects drainers from node metadata and from the controllers running in the cluster.
 
 use jiff::Timestamp;
 
@@ -8,37 +8,37 @@ use crate::cluster::snapshot::Snapshot;
 use super::entry::Drainer;
 use super::table::DRAINERS;
 
-/// Something by which a node is known.
+/// A condition that associates a node with a drainer.
 #[derive(Clone, Copy, Debug)]
 pub enum Mark {
-    /// It has a label that begins so.
+    /// The node has a label whose key starts with this prefix.
     Label(&'static str),
     /// A label has one of these values.
     LabelIs(&'static str, &'static [&'static str]),
-    /// It has this annotation.
+    /// The node has this annotation.
     Annotation(&'static str),
-    /// The first annotation asks for a drain that the second one does not say to be done.
+    /// The first annotation requests a drain that the second does not yet report as done.
     Asked(&'static str, &'static str),
-    /// It has a taint with this key.
+    /// The node has a taint with this key.
     Taint(&'static str),
-    /// Its operating system begins so, and its minor version lies between these.
+    /// The OS image starts with this prefix, and its minor version is in this inclusive range.
     System(&'static str, u32, u32),
-    /// A Deployment or DaemonSet whose name holds this runs in the cluster.
+    /// The cluster has a Deployment or DaemonSet whose name contains this string.
     Runs(&'static str),
-    /// All of these hold.
+    /// All of these marks match.
     All(&'static [Mark]),
 }
 
-/// Who holds a node, and since when.
+/// Who took a node out of service, and when.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hold {
-    /// Who, as far as that is known.
+    /// The drainer's catalog name, if known.
     pub by: Option<&'static str>,
-    /// Who, in words.
+    /// The drainer's title, or else the field manager that cordoned the node.
     pub who: Option<String>,
-    /// Since when.
+    /// When the node was taken out of service.
     pub since: Option<Timestamp>,
-    /// What shows it, such as `cordoned`.
+    /// The evidence, such as `cordoned`.
     pub how: Vec<String>,
 }
 
@@ -74,21 +74,21 @@ impl Mark {
     }
 }
 
-/// Who drains the node by default: first who made it, then what else runs in the cluster.
+/// Returns the node's default drainers: its provisioner first, then other in-cluster controllers.
 pub fn owners(snapshot: &Snapshot, node: &Node) -> Vec<&'static Drainer> {
     let owns = |drainer: &&Drainer| drainer.owns.iter().any(|mark| mark.on(node, snapshot));
     DRAINERS.iter().filter(owns).collect()
 }
 
-/// Taints by which drainers keep pods away from a node that they are about to drain.
+/// Taints that drainers set to keep pods off a node they are about to drain.
 const TAKEN: &[&str] =
     &["ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted", "medik8s.io/drain"];
 
-/// What the node lifecycle controller sets on a cordoned node, with the time
+/// The timestamped taint that the node lifecycle controller sets on a cordoned node
 /// (`pkg/controller/nodelifecycle/node_lifecycle_controller.go`, doNoScheduleTaintingPass).
 const CORDON: &str = "node.kubernetes.io/unschedulable";
 
-/// Who holds the node now; `None` where nobody does.
+/// Returns who cordoned, tainted or is deleting the node, or `None` if it is in service.
 pub fn at_work(snapshot: &Snapshot, node: &Node) -> Option<Hold> {
     let taken: Vec<&Taint> =
         node.spec.taints.iter().filter(|taint| TAKEN.contains(&taint.key.as_str())).collect();
@@ -105,7 +105,8 @@ pub fn at_work(snapshot: &Snapshot, node: &Node) -> Option<Hold> {
     let writes = |drainer: &&Drainer| writer.is_some_and(|name| drainer.writes.contains(&name));
     let drainer = DRAINERS.iter().find(busy).or_else(|| DRAINERS.iter().find(writes));
     let added = |taint: &Taint| match taint.key.as_str() {
-        // Its value is the time in seconds (kubernetes-sigs/cluster-autoscaler: `pkg/utils/taints`).
+        // The value is a Unix time in seconds (kubernetes-sigs/cluster-autoscaler:
+        // `pkg/utils/taints`).
         "ToBeDeletedByClusterAutoscaler" => Timestamp::from_second(taint.value.parse().ok()?).ok(),
         _ => taint.time_added.get(),
     };

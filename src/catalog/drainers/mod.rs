@@ -1,13 +1,14 @@
-//! Who drains nodes, besides `kubectl drain`, and by which rules: a table of data.
+//! Catalog of the tools that drain nodes, and how each differs from `kubectl drain`.
 //!
 //! ```text
-//! a node ─► owners  ─► who drains it by default, such as the cloud that made it
-//!        ─► at_work ─► who holds it now, since when
-//! a name ─► named   ─► the entry behind `--by` ─► as_set ─► with the patience that the cluster's objects give it
+//! node ─► owners  ─► its default drainers, such as the cloud provider that created it
+//!      ─► at_work ─► who is draining it now, and since when
+//! name ─► named   ─► the entry for `--by` ─► as_set ─► the entry with the configured timeout
 //! ```
 //!
-//! A new drainer is an entry in `table.rs`; `docs/drainers.md` is written from them. Each names what
-//! it was read from. None of the closed ones was tried: what their pages leave open stands in `open`.
+//! To add a drainer, add an entry to `table.rs`, from which `docs/drainers.md` is generated. Each
+//! entry cites its sources. The closed-source drainers were not tested; the `open` field lists what
+//! is assumed where their documentation is silent.
 
 mod entry;
 mod marks;
@@ -19,7 +20,7 @@ pub use marks::{Hold, Mark, at_work, owners};
 pub use patience::{as_set, flag_values, set_in};
 pub use table::DRAINERS;
 
-/// The drainer with this name, or one of its other names.
+/// Looks up a drainer by name or alias, ignoring case.
 pub fn named(name: &str) -> Option<&'static Drainer> {
     let is = |other: &str| other.eq_ignore_ascii_case(name);
     DRAINERS.iter().find(|drainer| is(drainer.name) || drainer.also.iter().copied().any(is))

@@ -1,4 +1,4 @@
-//! For how long a drainer waits, where an object of the cluster says so: the table has only defaults.
+//! Reads a drainer's configured timeout from cluster objects. The table holds only defaults.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -13,14 +13,15 @@ use super::entry::{Drainer, End, Limit};
 const MACHINE: &str = "cluster.x-k8s.io/machine";
 const MACHINE_NAMESPACE: &str = "cluster.x-k8s.io/cluster-namespace";
 
-/// The drainer as it is set for these nodes. Of several it waits as long as for the most patient one.
+/// Returns the drainer with the timeout configured for these nodes, using the longest if they
+/// differ. Keeps the defaults if the timeout of any node is unknown.
 pub fn as_set(drainer: &Drainer, snapshot: &Snapshot, nodes: &[String]) -> Drainer {
     let nodes = nodes.iter().filter_map(|name| snapshot.nodes.find("", name));
     let limits: Option<Vec<Duration>> = nodes.map(|node| limit(drainer, snapshot, node)).collect();
     let Some(longest) = limits.as_ref().and_then(|limits| limits.iter().max()) else {
         return *drainer;
     };
-    // What was assumed of it is known.
+    // The configuration was read, so the assumptions no longer apply.
     let known = Drainer { open: &[], ..*drainer };
     if limits.iter().flatten().any(Duration::is_zero) {
         return known;
@@ -32,7 +33,7 @@ pub fn as_set(drainer: &Drainer, snapshot: &Snapshot, nodes: &[String]) -> Drain
     Drainer { patience: Some(longest.as_secs().div_ceil(60)), end, settings: &[], ..known }
 }
 
-/// Where it is set for how long these nodes are drained, besides what is read in any case.
+/// Returns the extra kinds and scopes to read in order to find these nodes' drain timeouts.
 pub fn set_in(snapshot: &Snapshot, nodes: &[String]) -> Vec<(Kind, Scope)> {
     let nodes: Vec<&Node> = nodes.iter().filter_map(|name| snapshot.nodes.find("", name)).collect();
     let claims =
@@ -44,7 +45,7 @@ pub fn set_in(snapshot: &Snapshot, nodes: &[String]) -> Vec<(Kind, Scope)> {
     claims.then_some((Kind::NodeClaim, Scope::Cluster)).into_iter().chain(machines).collect()
 }
 
-/// For how long this node is drained; zero where nothing ends it, `None` where that was not read.
+/// Returns the node's drain timeout: zero if it is unlimited, `None` if it was not read.
 fn limit(drainer: &Drainer, snapshot: &Snapshot, node: &Node) -> Option<Duration> {
     let read = |text: &str| match text {
         "" => Some(Duration::ZERO),
@@ -82,7 +83,7 @@ fn words(set: &DaemonSet) -> Vec<&str> {
     words.map(String::as_str).collect()
 }
 
-/// The values that a flag is given, in their order.
+/// Returns every value given for a flag, in order.
 fn values<'s>(set: &'s DaemonSet, flag: &str) -> Vec<&'s str> {
     let words = words(set);
     let values =
@@ -93,7 +94,7 @@ fn values<'s>(set: &'s DaemonSet, flag: &str) -> Vec<&'s str> {
     values.collect()
 }
 
-/// The same of the drainer's own DaemonSet, if it has one.
+/// Returns every value given for a flag in the drainer's DaemonSet, if it has one.
 pub fn flag_values<'s>(drainer: &Drainer, snapshot: &'s Snapshot, flag: &str) -> Vec<&'s str> {
     let Limit::DaemonSet { name, .. } = drainer.limit else { return Vec::new() };
     set(snapshot, name).map_or_else(Vec::new, |set| values(set, flag))
@@ -112,7 +113,7 @@ mod tests {
     use crate::catalog::drainers::named;
     use crate::kubernetes::testing::snapshot;
 
-    /// Patience in minutes, what comes then, and whether something is still assumed.
+    /// Returns the timeout in minutes, the action on timeout, and whether assumptions remain.
     fn set(by: &str, nodes: &[&str], objects: &str) -> (Option<u64>, End, bool) {
         let nodes: Vec<String> = nodes.iter().map(|node| (*node).to_owned()).collect();
         let drainer = as_set(named(by).unwrap(), &snapshot(objects), &nodes);

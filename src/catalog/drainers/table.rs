@@ -1,9 +1,9 @@
-//! Every drainer that is known: first those that make nodes, then what else runs in a cluster.
+//! The table of known drainers: node provisioners first, then other in-cluster controllers.
 
 use super::entry::{Demand, Drainer, End, Limit, NewNode, OldNode, Order, Pods, Setting};
 use super::marks::Mark;
 
-/// What a closed drainer leaves open about pods.
+/// The assumption about which pods a closed-source drainer evicts.
 const PODS: &str = "it evicts the same pods as kubectl drain --force, all together";
 
 const EKS_PAGE: &str =
@@ -193,7 +193,7 @@ const HYPERPOD: Drainer = Drainer {
     ..Drainer::KUBECTL
 };
 
-/// Every drainer, in the order in which one is looked for.
+/// All drainers, in lookup order.
 pub static DRAINERS: &[Drainer] = &[
     EKS,
     Drainer {

@@ -1,4 +1,4 @@
-//! What becomes of a budget during a drain, by who wrote it.
+//! Determines which operator manages a PDB and what it does with the PDB during a drain.
 
 use crate::cluster::objects::{OwnerReference, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
@@ -9,24 +9,25 @@ use super::pods::{self, OperatorInfo, applies};
 use super::step::{OwningResource, Step};
 use super::{OPERATORS, owners};
 
-/// A budget that an operator wrote, or may have written.
+/// A PDB that is, or may be, managed by an operator.
 #[derive(Clone, Debug)]
 pub struct Guard<'a> {
     snapshot: &'a Snapshot,
     budget: &'a PodDisruptionBudget,
     operator: Option<&'static Operator>,
     known: Option<&'static Budget>,
-    /// The custom resource that writes the budget back, if it is told.
+    /// The custom resource that reconciles the PDB, if known.
     pub owning_resource: Option<OwningResource<'a>>,
 }
 
-/// Which operator wrote a budget; `None` where a person did, or a chart. It is told by the budget's
-/// owners, by its name and selector, or by its pods: only an operator's own.
+/// Identifies the operator that manages a PDB, or returns `None` if a user or a chart created it.
+/// The evidence is the PDB's owners, its name and selector, or that it selects only operator-owned
+/// pods.
 pub fn of_budget<'a>(snapshot: &'a Snapshot, budget: &'a PodDisruptionBudget) -> Option<Guard<'a>> {
     of_budget_over(snapshot, budget, &selected(snapshot, budget))
 }
 
-/// The same, where it is known which pods the budget selects.
+/// Like `of_budget`, for callers that already know which pods the PDB selects.
 pub fn of_budget_over<'a>(
     snapshot: &'a Snapshot,
     budget: &'a PodDisruptionBudget,
@@ -62,7 +63,7 @@ pub fn of_budget_over<'a>(
     })
 }
 
-/// The pods that a budget selects, among those that were read.
+/// Returns the pods in the snapshot that a PDB selects.
 fn selected<'a>(snapshot: &'a Snapshot, budget: &PodDisruptionBudget) -> Vec<&'a Pod> {
     let pods = snapshot.pods.seen_in(&budget.metadata.namespace).iter();
     pods.filter(|pod| {
@@ -87,7 +88,7 @@ fn fits(
     entry.fits(&budget.metadata.name, &selector.match_labels, above, only_theirs)
 }
 
-/// The operator whose resource the reference names.
+/// Returns the operator that defines the referenced custom resource.
 fn of_resource(owner: &OwnerReference) -> Option<&'static Operator> {
     let names = |operator: &&&'static Operator| {
         let of_pods = operator.pods.iter().flat_map(|pods| pods.resources);
@@ -97,7 +98,7 @@ fn of_resource(owner: &OwnerReference) -> Option<&'static Operator> {
     OPERATORS.iter().find(names).copied()
 }
 
-/// Whether Helm installed the budget.
+/// Returns whether Helm installed the PDB.
 fn by_a_chart(budget: &PodDisruptionBudget) -> bool {
     let meta = &budget.metadata;
     meta.annotations.contains_key("meta.helm.sh/release-name")
@@ -105,13 +106,13 @@ fn by_a_chart(budget: &PodDisruptionBudget) -> bool {
 }
 
 impl<'a> Guard<'a> {
-    /// The operator's name, if it is known.
+    /// Returns the operator's name, if known.
     pub fn operator(&self) -> Option<&'static str> {
         self.operator.map(|operator| operator.name)
     }
 
-    /// Whether what the budget allows is the last word: nobody lifts it, or moves the pod that it
-    /// holds. Otherwise a hang on it is possible, never certain.
+    /// Returns whether the PDB is final, meaning that the operator neither lifts it nor moves the
+    /// blocked pod. If it is not final, a hang on it is possible but never certain.
     pub fn stands(&self) -> bool {
         match self.known.map(|entry| entry.during) {
             Some(During::Nothing) => true,
@@ -120,7 +121,8 @@ impl<'a> Guard<'a> {
         }
     }
 
-    /// Whether there is nobody to move to; `None` where not all pods of the namespace were read.
+    /// Returns whether there is no other instance to fail over to, or `None` if the namespace's
+    /// pods were not all read.
     fn alone(&self, roles: &[&'static str]) -> Option<bool> {
         self.snapshot.pods.in_namespace(&self.budget.metadata.namespace).ok()?;
         let pods = selected(self.snapshot, self.budget);
@@ -133,7 +135,7 @@ impl<'a> Guard<'a> {
         }
     }
 
-    /// What the operator does about the budget during a drain, as a sentence without its end.
+    /// Describes what the operator does about the PDB during a drain, without a final period.
     pub fn does(&self) -> String {
         match (self.operator, self.known) {
             (Some(operator), Some(entry)) => format!("{} {}", operator.name, entry.does),
@@ -144,18 +146,19 @@ impl<'a> Guard<'a> {
         }
     }
 
-    /// When evictions are refused nevertheless, if that is known.
+    /// Returns the condition under which evictions are still rejected, if known.
     pub fn unless(&self) -> Option<&'static str> {
         self.known.map(|entry| entry.unless)
     }
 
-    /// Whether a change of the budget by hand is undone: then it is no way out.
+    /// Returns whether the operator reverts manual changes to the PDB, which rules them out as a
+    /// remedy.
     pub fn written_back(&self) -> bool {
         !self.known.is_some_and(|entry| entry.kept)
     }
 
-    /// What helps a pod that the budget holds, the best first: settings of the operator's own
-    /// resource, never a change of the budget. There is at least one.
+    /// Returns at least one remedy for a pod that the PDB blocks, best first. Remedies change the
+    /// operator's custom resource, never the PDB itself.
     pub fn steps(&self, held: &Pod) -> Vec<Step> {
         let info = pods::of_pod(self.snapshot, held);
         let mut names = info.as_ref().map(OperatorInfo::names).unwrap_or_default();
@@ -181,7 +184,7 @@ impl<'a> Guard<'a> {
         steps
     }
 
-    /// The step for a budget of which not even the owner is known.
+    /// Builds the fallback step for a PDB with no known owner: inspect its field managers.
     fn author(&self) -> Step {
         let meta = &self.budget.metadata;
         let words = [

@@ -10,7 +10,7 @@ const CLUSTER: Resource = Resource {
 
 /// cloudnative-pg/cloudnative-pg: `internal/controller/cluster_create.go`,
 /// `internal/controller/replicas.go`, `pkg/specs/poddisruptionbudget.go`,
-/// `docs/src/kubernetes_upgrade.md`. Its budgets are made again whenever they differ.
+/// `docs/src/kubernetes_upgrade.md`. The operator reverts any change to its PDBs.
 pub(super) const CLOUD_NATIVE_PG: Operator = Operator {
     name: "CloudNativePG",
     pods: &[Pods {
@@ -77,7 +77,7 @@ const POSTGRESQL: Resource =
     Resource { group: "acid.zalan.do", kind: "postgresql", argument: "postgresql" };
 
 /// zalando/postgres-operator: `pkg/cluster/k8sres.go`, `pkg/controller/node.go`,
-/// `pkg/cluster/pod.go`, `docs/administrator.md`. Owner references only with
+/// `pkg/cluster/pod.go`, `docs/administrator.md`. The operator sets owner references only with
 /// `enable_owner_references`.
 pub(super) const ZALANDO: Operator = Operator {
     name: "Zalando's Postgres operator",
@@ -136,8 +136,8 @@ const POSTGRES_CLUSTER: Resource = Resource {
 };
 
 /// CrunchyData/postgres-operator: `internal/controller/postgrescluster/instance.go` and
-/// `pod_disruption_budget.go`, `internal/naming/labels.go`. Each instance is a StatefulSet of one;
-/// another has the backups.
+/// `pod_disruption_budget.go`, `internal/naming/labels.go`. Each instance is a single-replica
+/// StatefulSet, and a separate StatefulSet holds the backups.
 pub(super) const CRUNCHY: Operator = Operator {
     name: "Crunchy's Postgres operator",
     pods: &[
@@ -190,7 +190,7 @@ const PERCONA_MONGODB: Resource = Resource {
 };
 
 /// percona/percona-xtradb-cluster-operator: `pkg/pxc/pdb.go`, `pkg/apis/pxc/v1/pxc_types.go`,
-/// `pkg/naming/labels.go`. The StatefulSet owns the budget, and the cluster that.
+/// `pkg/naming/labels.go`. The cluster resource owns the StatefulSet, which owns the PDB.
 pub(super) const PERCONA_XTRADB: Operator = Operator {
     name: "Percona's MySQL operator",
     pods: &[
@@ -261,8 +261,8 @@ pub(super) const PERCONA_MONGO: Operator = Operator {
 const MARIADB_RESOURCE: Resource =
     Resource { group: "k8s.mariadb.com", kind: "MariaDB", argument: "mariadb" };
 
-/// mariadb-operator/mariadb-operator: `internal/controller/mariadb_controller.go`. Its labels are
-/// those of charts too. The budget is made once, and never written again.
+/// mariadb-operator/mariadb-operator: `internal/controller/mariadb_controller.go`. Helm charts use
+/// the same labels, so pods are matched by owner only. The PDB is created once and never updated.
 pub(super) const MARIADB: Operator = Operator {
     name: "the MariaDB operator",
     pods: &[Pods { resources: &[MARIADB_RESOURCE], replicas: Replicas::Scale, ..Pods::DATABASE }],
@@ -305,7 +305,7 @@ pub(super) const MYSQL: Operator = Operator {
     ..Operator::PLAIN
 };
 
-/// mongodb/mongodb-kubernetes-operator, which makes no budget.
+/// mongodb/mongodb-kubernetes-operator, which creates no PDB.
 pub(super) const MONGODB: Operator = Operator {
     name: "MongoDB's community operator",
     pods: &[Pods {
@@ -371,7 +371,7 @@ const OPSTREE: &[Resource] = &[
 ];
 
 /// OT-CONTAINER-KIT/redis-operator: `internal/k8sutils/poddisruption.go`,
-/// `api/common/v1beta2/common_types.go`. It makes budgets if asked to.
+/// `api/common/v1beta2/common_types.go`. Its PDBs are opt-in.
 pub(super) const REDIS_OPSTREE: Operator = Operator {
     name: "Opstree's Redis operator",
     pods: &[Pods {
@@ -401,7 +401,7 @@ const ELASTICSEARCH: Resource = Resource {
 
 /// elastic/cloud-on-k8s: `pkg/controller/elasticsearch/pdb/reconcile_default.go`,
 /// `pkg/controller/elasticsearch/label/label.go`, `pkg/apis/common/v1/common.go`. With an
-/// enterprise licence there is a budget for each role.
+/// enterprise license, there is one PDB per role.
 pub(super) const ELASTIC: Operator = Operator {
     name: "Elastic's operator",
     pods: &[Pods {
@@ -449,8 +449,8 @@ const OPENSEARCH_CLUSTER: Resource = Resource {
     argument: "opensearchcluster",
 };
 
-/// opensearch-project/opensearch-k8s-operator: `opensearch-operator/pkg/reconcilers/cluster.go`. It
-/// makes budgets if asked to.
+/// opensearch-project/opensearch-k8s-operator: `opensearch-operator/pkg/reconcilers/cluster.go`.
+/// Its PDBs are opt-in.
 pub(super) const OPENSEARCH: Operator = Operator {
     name: "the OpenSearch operator",
     pods: &[Pods {

@@ -1,17 +1,17 @@
-//! What an entry of the catalogue says.
+//! The types that describe an operator in the catalog.
 //!
-//! Texts may hold placeholders: `{kind}`, `{name}` and `{argument}` of the resource (the last as
-//! kubectl takes it), `{namespace}`, `{pod}`, its `{node}`, and `{other}`, a Ready pod beside it.
-//! What needs one that is not known is left out.
+//! Texts may contain placeholders: the resource's `{kind}`, `{name}` and `{argument}` (its type as
+//! passed to kubectl), `{namespace}`, `{pod}`, the pod's `{node}`, and `{other}`, a Ready peer pod.
+//! A text is omitted if one of its placeholders has no known value.
 
 use crate::cluster::objects::{OwnerReference, StringMap};
 
 use super::owners;
 
-/// Labels and their values; an empty value stands for any, and `*` in one for any text.
+/// Label requirements. An empty value matches any value, and `*` in a value is a wildcard.
 pub type Labels = &'static [(&'static str, &'static str)];
 
-/// Whether all these labels are there.
+/// Returns whether `labels` satisfies every requirement in `wanted`.
 pub(super) fn has(labels: &StringMap, wanted: Labels) -> bool {
     let fits = |(label, value): &(&str, &str)| {
         labels.text(label).is_some_and(|found| value.is_empty() || named(value, found))
@@ -19,23 +19,23 @@ pub(super) fn has(labels: &StringMap, wanted: Labels) -> bool {
     wanted.iter().all(fits)
 }
 
-/// A project whose controllers make pods.
+/// A project whose controllers create pods.
 #[derive(Clone, Copy, Debug)]
 pub struct Operator {
-    /// Its name for people.
+    /// Display name.
     pub name: &'static str,
-    /// Its pods. Of entries that fit the same pod the first counts.
+    /// The kinds of pods it creates. The first matching entry wins.
     pub pods: &'static [Pods],
-    /// Budgets that it writes. Of entries that fit the same budget the first counts.
+    /// The PDBs it creates. The first matching entry wins.
     pub budgets: &'static [Budget],
-    /// Its webhook for evictions.
+    /// Its eviction webhook.
     pub webhook: Option<EvictionWebhook>,
-    /// Finalizers that it takes off its pods: these stay Terminating while it is away.
+    /// Finalizers that it removes from its pods, which stay Terminating while it is down.
     pub finalizers: &'static [&'static str],
 }
 
 impl Operator {
-    /// What most do not have.
+    /// Defaults for an entry: no pods, PDBs, webhook or finalizers.
     pub(super) const PLAIN: Self =
         Self { name: "", pods: &[], budgets: &[], webhook: None, finalizers: &[] };
 }
@@ -43,65 +43,65 @@ impl Operator {
 /// A kind of custom resource.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Resource {
-    /// API group; its versions do not matter.
+    /// API group. The version is ignored.
     pub group: &'static str,
     pub kind: &'static str,
-    /// How kubectl is told the kind.
+    /// The resource type as passed to kubectl.
     pub argument: &'static str,
 }
 
 impl Resource {
-    /// Whether the reference names one.
+    /// Returns whether the owner reference points to this kind.
     pub fn is(&self, owner: &OwnerReference) -> bool {
         owner.kind == self.kind && owner.group() == self.group
     }
 }
 
-/// What a pod's own owner reference names.
+/// The direct owner of a pod.
 #[derive(Clone, Copy, Debug)]
 pub enum Maker {
     /// The custom resource.
     Resource,
-    /// An object of one of these groups and kinds of Kubernetes.
+    /// A built-in object with one of these groups and kinds.
     Kubernetes(&'static [(&'static str, &'static str)]),
-    /// Nothing.
+    /// The pod has no owner.
     Nobody,
 }
 
-/// What becomes of a pod that was lost.
+/// How a pod is recreated after it is evicted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Recreation {
-    /// Its StatefulSet, ReplicaSet or Job makes it again, by the rules of Kubernetes.
+    /// Recreated by its StatefulSet, ReplicaSet or Job, following the standard rules.
     Kubernetes,
-    /// Made again under the same name, once the old one is gone, wherever its volumes can go.
+    /// Recreated under the same name once the old pod is gone, on any node its volumes allow.
     SameName,
-    /// The same, after another instance has taken over.
+    /// Like `SameName`, after a switchover to another instance.
     AfterSwitchover,
-    /// Another one takes its place.
+    /// Replaced by a pod with a new name.
     NewName,
-    /// Made again on the same node at once, cordoned or not.
+    /// Recreated on the same node immediately, even if the node is cordoned.
     SameNode,
-    /// Made again on the same node, after the uncordon.
+    /// Recreated on the same node after it is uncordoned.
     AfterUncordon,
-    /// Made again together with the whole group that it belongs to, on other nodes too.
+    /// Recreated along with its whole group, including members on other nodes.
     WholeGroup,
-    /// Another one takes over on another node first; if that fails, the pod stays.
+    /// Migrated to another node first. If the migration fails, the pod stays.
     Migrates,
-    /// Made again only if the resource, or an owner elsewhere, says so.
+    /// Recreated only if the custom resource, or an owner elsewhere, is configured to do so.
     Perhaps,
-    /// Nothing makes it again.
+    /// Never recreated.
     Never,
-    /// Not known.
+    /// The behavior is unknown.
     Unknown,
 }
 
 impl Recreation {
-    /// Whether the operator surely makes a pod in its place, on any node that takes it.
+    /// Returns whether the operator always creates a replacement that can run on any suitable node.
     pub const fn elsewhere(self) -> bool {
         matches!(self, Self::SameName | Self::AfterSwitchover | Self::NewName | Self::WholeGroup)
     }
 
-    /// What the operator does, after its name.
+    /// Returns a verb phrase that describes the behavior, to follow the operator's name.
     pub(super) const fn told(self) -> &'static str {
         match self {
             Self::Kubernetes => "recreates it",
@@ -121,60 +121,59 @@ impl Recreation {
     }
 }
 
-/// How there come to be more pods of the same.
+/// How the pods can be scaled up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Replicas {
-    /// By `kubectl scale`: the resource has the subresource, and it counts these pods or their
-    /// groups.
+    /// With `kubectl scale`. The resource's scale subresource counts these pods or their groups.
     Scale,
-    /// By a field of the resource.
+    /// By editing this field of the resource.
     Field(&'static str),
-    /// Not at all, or not in a way that helps.
+    /// Scaling is impossible or does not help.
     Fixed,
 }
 
-/// Pods of an operator that are alike.
+/// A class of an operator's pods that behave alike.
 #[derive(Clone, Copy, Debug)]
 pub struct Pods {
-    /// What their own owner reference names.
+    /// The pods' direct owner.
     pub maker: Maker,
-    /// The custom resources that they belong to, at whatever distance.
+    /// The custom resources that own the pods, directly or indirectly.
     pub resources: &'static [Resource],
-    /// Labels that tell them where their owners were not read, or are none; empty where only owners
-    /// do.
+    /// Labels that identify the pods if their owners are absent or were not read. Empty if only
+    /// owners identify them.
     pub labels: Labels,
-    /// Labels that they have besides, which tell them from the operator's others.
+    /// Additional labels that distinguish these pods from the operator's other pods.
     pub role: Labels,
-    /// Label with the name of the resource, or of the release.
+    /// The label that holds the name of the resource or release.
     pub named: &'static str,
-    /// What a person writes and the label names, where the operator makes the pods' own resource
-    /// from that.
+    /// The user-facing resource that the `named` label refers to, if the operator generates the
+    /// pods' owner from it.
     pub written: Option<Resource>,
-    /// Label whose value is the same in pods that are lost together.
+    /// The label whose value is shared by pods that fail together.
     pub group: &'static str,
-    /// What becomes of one that is lost.
+    /// How an evicted pod is recreated.
     pub recreation: Recreation,
-    /// Labels of the one that leads: another takes over from it.
+    /// Labels of the leader, which hands over to another pod.
     pub leader: Labels,
-    /// How long it may take until the pod has left, if a figure is known.
+    /// How long the pod may take to leave the node, if known.
     pub takes: &'static str,
-    /// What must have happened before its replacement is Ready, if more than a start.
+    /// What must happen, besides starting, before a replacement becomes Ready.
     pub ready_once: &'static str,
-    /// What its loss means, beside others.
+    /// The impact of losing the pod when it has peers.
     pub loss: &'static str,
-    /// What its loss means if it is the only one.
+    /// The impact of losing the only pod.
     pub alone: &'static str,
-    /// Whether it may have work under way that nothing starts again, though another pod takes its
-    /// place and the resource's others stay.
+    /// Whether in-progress work may be lost for good, even though the pod is replaced and its peers
+    /// keep running.
     pub loses_work: bool,
-    /// How there come to be more.
+    /// How to scale the pods up.
     pub replicas: Replicas,
-    /// What helps, the best first.
+    /// Remedies, best first.
     pub advice: &'static [Advice],
 }
 
 impl Pods {
-    /// Pods of a custom resource, of which nothing else is to be said.
+    /// Defaults for pods owned directly by a custom resource.
     pub(super) const OWNED: Self = Self {
         maker: Maker::Resource,
         resources: &[],
@@ -194,14 +193,14 @@ impl Pods {
         advice: &[],
     };
 
-    /// The same of a StatefulSet.
+    /// Defaults for pods owned through a StatefulSet.
     pub(super) const STATEFUL: Self = Self {
         maker: Maker::Kubernetes(&[("apps", "StatefulSet")]),
         recreation: Recreation::Kubernetes,
         ..Self::OWNED
     };
 
-    /// A database: one instance leads, or there is only one.
+    /// Defaults for a database, which has a leader or a single instance.
     pub(super) const DATABASE: Self = Self {
         loss: "the database has one instance less until it is back. If it led, writes wait until \
             another one does",
@@ -209,13 +208,13 @@ impl Pods {
         ..Self::STATEFUL
     };
 
-    /// The same, where the loss is alike for an only one and for one among others.
+    /// Sets the same loss description whether or not the pod has peers.
     pub(super) const fn losing(mut self, loss: &'static str) -> Self {
         (self.loss, self.alone) = (loss, loss);
         self
     }
 
-    /// Whether a pod with these labels and these owners above it is one.
+    /// Returns whether a pod with this owner chain and these labels matches the entry.
     pub(super) fn fit(&self, above: &[&OwnerReference], labels: &StringMap) -> bool {
         let resource =
             |owner: &&OwnerReference| self.resources.iter().any(|resource| resource.is(owner));
@@ -232,42 +231,41 @@ impl Pods {
     }
 }
 
-/// What an operator does about a budget of its own once a node is cordoned, or evictions are
-/// refused.
+/// What an operator does about its own PDB once a node is cordoned or an eviction is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum During {
-    /// Nothing: what the budget allows decides.
+    /// Nothing, so the PDB alone decides.
     Nothing,
-    /// It lifts the budget, or moves the pod, if it can: evictions that are refused may pass later.
+    /// It lifts the PDB or moves the pod if it can, so a rejected eviction may succeed later.
     MakesRoom,
-    /// The same, if there are others to move to. With labels: if there are several with each of
-    /// them set to `true`.
+    /// Like `MakesRoom`, but only if there is another pod to fail over to. If labels are listed,
+    /// each must be set to `true` on more than one pod.
     MakesRoomAmong(&'static [&'static str]),
 }
 
-/// A budget that an operator writes.
+/// A PDB that an operator creates.
 #[derive(Clone, Copy, Debug)]
 pub struct Budget {
     /// The custom resources that own it, or whose pods it selects.
     pub resources: &'static [Resource],
-    /// Its name; `*` stands for any text.
+    /// Name pattern, in which `*` is a wildcard.
     pub name: &'static str,
     /// Labels in its selector.
     pub selects: Labels,
-    /// What its operator does about it.
+    /// What the operator does about it during a drain.
     pub during: During,
-    /// The same for people, after the operator's name.
+    /// Description of `during`, as a verb phrase to follow the operator's name.
     pub does: &'static str,
-    /// When evictions are refused nevertheless.
+    /// The condition under which evictions are still rejected.
     pub unless: &'static str,
-    /// Whether a change by hand stays.
+    /// Whether manual changes to the PDB persist.
     pub kept: bool,
-    /// What helps, the best first.
+    /// Remedies, best first.
     pub advice: &'static [Advice],
 }
 
 impl Budget {
-    /// A budget that its operator writes and leaves alone.
+    /// Defaults for a PDB that its operator does not adjust during a drain.
     pub(super) const PLAIN: Self = Self {
         resources: &[],
         name: "*",
@@ -279,8 +277,8 @@ impl Budget {
         advice: &[],
     };
 
-    /// Whether a budget of this name is one, with these labels in its selector, these owners above
-    /// it, and whether it selects only pods of the resources.
+    /// Returns whether a PDB with this name, selector and owner chain matches the entry.
+    /// `only_theirs` is true if the PDB selects only pods of the entry's resources.
     pub(super) fn fits(
         &self,
         name: &str,
@@ -296,7 +294,7 @@ impl Budget {
     }
 }
 
-/// Whether a name fits a pattern in which `*` stands for any text.
+/// Returns whether a name matches a pattern in which `*` is a wildcard.
 fn named(pattern: &str, name: &str) -> bool {
     let Some((start, rest)) = pattern.split_once('*') else {
         return pattern == name;
@@ -309,68 +307,68 @@ fn named(pattern: &str, name: &str) -> bool {
     })
 }
 
-/// A webhook by which an operator answers evictions of its pods.
+/// An operator's admission webhook that intercepts evictions of its pods.
 #[derive(Clone, Copy, Debug)]
 pub struct EvictionWebhook {
-    /// Its name in the configuration.
+    /// The webhook's name in its configuration.
     pub name: &'static str,
-    /// Labels of the pods that it refuses: it is enough that one list fits.
+    /// Label sets of the pods whose eviction it rejects. Any one set is sufficient.
     pub pods: &'static [Labels],
-    /// The status that it refuses with. After 429 alone `kubectl drain` tries again
-    /// (`k8s.io/kubectl/pkg/drain/drain.go`); any other ends it with an error.
+    /// HTTP status of the rejection. `kubectl drain` retries only on 429 and fails on any other
+    /// status (`k8s.io/kubectl/pkg/drain/drain.go`).
     pub status: u16,
-    /// When it lets an eviction pass instead.
+    /// The condition under which it allows the eviction.
     pub unless: &'static str,
-    /// What its operator does then, after its name.
+    /// What the operator does after a rejection, as a verb phrase to follow its name.
     pub does: &'static str,
 }
 
 impl EvictionWebhook {
-    /// Whether it refuses the eviction of pods with these labels.
+    /// Returns whether the webhook rejects the eviction of a pod with these labels.
     pub(super) fn refuses(&self, labels: &StringMap) -> bool {
         self.pods.iter().any(|wanted| has(labels, wanted))
     }
 
-    /// Whether kubectl sends the eviction again until it passes.
+    /// Returns whether kubectl retries the rejected eviction.
     pub const fn retried(&self) -> bool {
         self.status == 429
     }
 }
 
-/// When an advice helps.
+/// The condition under which a piece of advice applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum When {
-    /// In any case.
+    /// Applies unconditionally.
     Always,
-    /// There is no other pod to move to.
+    /// Applies if the pod has no peer to fail over to.
     Alone,
-    /// There are others.
+    /// Applies if the pod has peers.
     Among,
 }
 
-/// What a person can do in the operator's own resource.
+/// A remedy that a user can apply through the operator's own resources.
 #[derive(Clone, Copy, Debug)]
 pub struct Advice {
-    /// When it helps.
+    /// When the advice applies.
     pub when: When,
-    /// What to do, in words.
+    /// Description of the remedy.
     pub text: &'static str,
-    /// The program and its arguments, with a space between them; empty where there is no command.
+    /// Space-separated program and arguments, or empty if there is no command.
     pub command: &'static str,
 }
 
 impl Advice {
-    /// Helps in any case.
+    /// Creates advice that always applies.
     pub(super) const fn always(text: &'static str, command: &'static str) -> Self {
         Self { when: When::Always, text, command }
     }
 
-    /// Helps where there is no other pod to move to.
+    /// Creates advice for a pod with no peer to fail over to.
     pub(super) const fn alone(text: &'static str, command: &'static str) -> Self {
         Self { when: When::Alone, text, command }
     }
 
-    /// Helps where there are others.
+    /// Creates advice for a pod that has peers.
     pub(super) const fn among(text: &'static str, command: &'static str) -> Self {
         Self { when: When::Among, text, command }
     }

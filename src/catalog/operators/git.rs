@@ -1,4 +1,4 @@
-//! Objects that a program copies from a git repository: it undoes what is changed by hand.
+//! Detects objects managed by a GitOps controller, which reverts manual changes.
 
 use crate::cluster::objects::{Meta, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
@@ -8,10 +8,11 @@ use super::owners;
 
 const FLUX: &str = "Flux";
 
-/// What each program marks its objects with: an annotation, or a label. Argo CD's older mark, the
-/// label `app.kubernetes.io/instance`, is Helm's too, and tells nothing. (argoproj/argo-cd:
-/// `docs/user-guide/resource_tracking.md`; fluxcd/flux2: `docs/` of its kustomize and helm
-/// controllers.)
+/// The annotation or label that each GitOps controller sets on its objects.
+///
+/// Argo CD's older tracking label, `app.kubernetes.io/instance`, is omitted because Helm charts set
+/// it too. Sources: argoproj/argo-cd: `docs/user-guide/resource_tracking.md`; fluxcd/flux2: `docs/`
+/// of its kustomize and helm controllers.
 const MARKS: [(&str, &str); 3] = [
     ("argocd.argoproj.io/tracking-id", "Argo CD"),
     ("kustomize.toolkit.fluxcd.io/name", FLUX),
@@ -24,12 +25,12 @@ fn writer(object: &Meta) -> Option<&'static str> {
     MARKS.iter().find(|(mark, _)| marked(mark)).map(|(_, program)| *program)
 }
 
-/// The program that writes the replicas of a workload back, if one may.
+/// Returns the GitOps controller that may revert a change to the workload's replica count.
 pub fn writes_back(snapshot: &Snapshot, key: &WorkloadKey) -> Option<&'static str> {
     writer(owners::named(snapshot, ("apps", &key.kind), &key.namespace, &key.name)?)
 }
 
-/// The program that writes a budget back, if one may.
+/// Returns the GitOps controller that may revert a change to the PDB.
 pub fn writes_budget_back(budget: &PodDisruptionBudget) -> Option<&'static str> {
     writer(&budget.metadata)
 }

@@ -6,7 +6,7 @@ const POD_SET: Resource =
     Resource { group: "core.strimzi.io", kind: "StrimziPodSet", argument: "strimzipodset" };
 const KAFKA: Resource = Resource { group: "kafka.strimzi.io", kind: "Kafka", argument: "kafka" };
 
-/// The annotation is looked at every two minutes.
+/// Advice to restart a broker through Strimzi, which checks the annotation every two minutes.
 const RESTART: Advice = Advice::always(
     "let Strimzi restart the broker: the node is cordoned, so elsewhere. It begins within 2 \
         minutes",
@@ -15,8 +15,10 @@ const RESTART: Advice = Advice::always(
 
 /// strimzi/strimzi-kafka-operator: `StrimziPodSetController.java`, `PodDisruptionBudgetUtils.java`,
 /// `documentation/modules/managing/proc-manual-rolling-update-pods.adoc`; strimzi/drain-cleaner:
-/// `README.md`, `src/main/java/io/strimzi/ValidatingWebhook.java`, which lets all pods pass but
-/// brokers and ZooKeeper. With the drain cleaner some set the budget to 0.
+/// `README.md`, `src/main/java/io/strimzi/ValidatingWebhook.java`.
+///
+/// The drain cleaner's webhook rejects evictions only for brokers and ZooKeeper. Some of its users
+/// also set the PDB to allow no disruptions.
 pub(super) const STRIMZI: Operator = Operator {
     name: "Strimzi",
     pods: &[
@@ -57,7 +59,7 @@ const RABBITMQ_CLUSTER: Resource =
     Resource { group: "rabbitmq.com", kind: "RabbitmqCluster", argument: "rabbitmqcluster" };
 
 /// rabbitmq/cluster-operator: `internal/resource/statefulset.go`, `internal/metadata/label.go`,
-/// `api/v1beta1/rabbitmqcluster_types.go`. It makes no budget.
+/// `api/v1beta1/rabbitmqcluster_types.go`. The operator creates no PDB.
 pub(super) const RABBITMQ: Operator = Operator {
     name: "RabbitMQ's operator",
     pods: &[Pods {

@@ -1,19 +1,20 @@
-//! What other projects' operators do with their pods and budgets, as data.
+//! Catalog of how third-party operators manage their pods and PDBs.
 //!
 //! ```text
-//! a pod     ─► of_pod    ─► OperatorInfo:   what becomes of it, what its loss means, what helps
-//! a budget  ─► of_budget ─► Guard:          whether its operator makes room, what helps
-//! an object ─► of_object ─► OwningResource: the custom resource that undoes a change by hand
-//! a webhook ─► answer                       what it answers to an eviction
+//! pod     ─► of_pod    ─► OperatorInfo:   how it is recreated, the impact of its loss, remedies
+//! PDB     ─► of_budget ─► Guard:          whether its operator unblocks the drain, remedies
+//! object  ─► of_object ─► OwningResource: the custom resource that reverts manual changes
+//! webhook ─► answer    ─► its response to an eviction
 //! ```
 //!
-//! A file for each family has the entries, and [`OPERATORS`] lists them. Each names the files that
-//! it was read from, in the project's own repository. What depends on a version, or on fields of a
-//! custom resource, which are not read, is told as the usual case, with a word of doubt.
+//! `entry.rs` defines the entry types. The entries are grouped into one file per category and
+//! listed in [`OPERATORS`]. Each cites the upstream files that it is based on. Behavior that
+//! depends on the operator's version, or on custom resource fields (which are not read), is
+//! reported as the usual case with a caveat.
 //!
-//! Projects for whose pods and budgets the rules of Kubernetes suffice have no entry: cert-manager,
-//! Cilium, Istio, Knative, Kyverno, Gatekeeper, KServe, Linkerd, OpenEBS. Webhooks on the creation
-//! of pods are read from the cluster.
+//! Projects whose pods and PDBs follow the standard Kubernetes rules have no entry: cert-manager,
+//! Cilium, Istio, Knative, Kyverno, Gatekeeper, KServe, Linkerd, OpenEBS. Pod creation webhooks are
+//! read from the cluster.
 
 mod budgets;
 mod databases;
@@ -36,7 +37,7 @@ pub use step::{OwningResource, Step};
 use crate::cluster::objects::{Meta, Pod};
 use crate::cluster::snapshot::Snapshot;
 
-/// Every operator that is known.
+/// All known operators.
 pub static OPERATORS: &[&Operator] = &[
     &databases::CLOUD_NATIVE_PG,
     &databases::ZALANDO,
@@ -78,23 +79,23 @@ pub static OPERATORS: &[&Operator] = &[
     &work::GITLAB,
 ];
 
-/// The custom resource that writes an object back: a workload that has one is neither scaled nor
-/// patched by hand.
+/// Returns the custom resource that reconciles an object. A workload that has one must not be
+/// scaled or patched directly.
 pub fn of_object<'a>(snapshot: &'a Snapshot, object: &'a Meta) -> Option<OwningResource<'a>> {
     let above = owners::above(snapshot, object);
     let owner = above.into_iter().rev().find(|owner| owners::custom(owner))?;
     Some(OwningResource::new(owner, &object.namespace, pods::resource(owner)))
 }
 
-/// What an operator's webhook of this name answers to the eviction of the pod, if it is served;
-/// `None` where it lets it pass.
+/// Returns the operator and its webhook entry if the named webhook, when available, rejects the
+/// pod's eviction. Returns `None` if it allows the eviction.
 pub fn answer(webhook: &str, pod: &Pod) -> Option<(&'static Operator, &'static EvictionWebhook)> {
     let hooks =
         OPERATORS.iter().filter_map(|operator| Some((*operator, operator.webhook.as_ref()?)));
     hooks.into_iter().find(|(_, hook)| hook.name == webhook && hook.refuses(&pod.metadata.labels))
 }
 
-/// The operator that takes a finalizer off its pods: they stay Terminating while it is away.
+/// Returns the operator that removes this finalizer. Its pods stay Terminating while it is down.
 pub fn remover(finalizer: &str) -> Option<&'static Operator> {
     OPERATORS.iter().copied().find(|operator| operator.finalizers.contains(&finalizer))
 }

@@ -1,15 +1,14 @@
-//! The owners above an object (`k8s.io/apimachinery/pkg/apis/meta/v1/controller_ref.go`).
+//! Walks an object's owner chain (`k8s.io/apimachinery/pkg/apis/meta/v1/controller_ref.go`).
 
 use crate::cluster::listing::Object;
 use crate::cluster::objects::{Meta, OwnerReference};
 use crate::cluster::snapshot::Snapshot;
 
-/// More owners than this do not stand above each other, unless files say that an object owns
-/// itself.
+/// Maximum length of an owner chain. Guards against ownership cycles in input files.
 const MOST: usize = 8;
 
-/// The owners above an object, the nearest first, as far as they were read: its controller, or the
-/// first owner where none is the controller, then the same of that.
+/// Returns an object's owner chain, nearest first, as far as the snapshot contains it. Each step
+/// follows the controller reference, or the first owner if there is no controller.
 pub fn above<'a>(snapshot: &'a Snapshot, object: &'a Meta) -> Vec<&'a OwnerReference> {
     let namespace = object.namespace.as_str();
     let mut found = Vec::new();
@@ -25,14 +24,13 @@ fn nearest(object: &Meta) -> Option<&OwnerReference> {
     object.controller().or(object.owner_references.first())
 }
 
-/// The owner itself, if it is among what was read. One of the same name and another UID is another
-/// one.
+/// Looks up an owner in the snapshot. An object with the same name but another UID does not match.
 fn read<'a>(snapshot: &'a Snapshot, namespace: &str, owner: &OwnerReference) -> Option<&'a Meta> {
     named(snapshot, (owner.group(), &owner.kind), namespace, &owner.name)
         .filter(|object| object.uid.is_empty() || owner.uid.is_empty() || object.uid == owner.uid)
 }
 
-/// A workload, or a pod, by its group, kind and name, if it was read.
+/// Looks up a workload or pod in the snapshot by group, kind and name.
 pub(super) fn named<'a>(
     snapshot: &'a Snapshot,
     kind: (&str, &str),
@@ -53,12 +51,12 @@ pub(super) fn named<'a>(
     }
 }
 
-/// Whether the owner is of a kind that Kubernetes itself does not have.
+/// Returns whether the owner is a custom resource rather than a built-in kind.
 pub fn custom(owner: &OwnerReference) -> bool {
     owner.group().contains('.') && !owner.group().ends_with(".k8s.io")
 }
 
-/// Whether the owner is a controller of Kubernetes that makes lost pods again, or the node of a
+/// Returns whether the owner is a built-in controller that replaces lost pods, or the node of a
 /// static pod.
 pub fn replaces(owner: &OwnerReference) -> bool {
     matches!(

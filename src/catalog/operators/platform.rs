@@ -1,5 +1,4 @@
-//! Virtual machines, clusters within clusters, model servers, secrets, and other projects' kinds of
-//! workloads.
+//! Virtual machines, virtual clusters, model servers, secret stores and third-party workload kinds.
 
 use super::entry::{
     Advice, Budget, During, EvictionWebhook, Maker, Operator, Pods, Recreation, Replicas, Resource,
@@ -11,15 +10,15 @@ const MACHINE: Resource = Resource {
     argument: "virtualmachineinstance",
 };
 
-/// A machine that cannot be moved.
+/// Advice for a virtual machine that cannot migrate.
 const STOP: Advice = Advice::always(
     "see whether it can migrate (LiveMigratable). If not, stop it with virtctl stop {name}, or set \
         evictionStrategy: LiveMigrateIfPossible in spec.template.spec of VirtualMachine/{name}",
     "kubectl describe virtualmachineinstance {name} -n {namespace}",
 );
 
-/// The pod that keeps a disk on the node for a running machine, whose own pod owns it. Newer
-/// versions of the webhook hold it until the machine has moved
+/// The pod that keeps a hot-plugged disk attached to the node. The virtual machine's pod owns it.
+/// Newer versions of the webhook block its eviction until the machine has migrated
 /// (`pkg/virt-api/webhooks/validating-webhook/admitters/pod-eviction-admitter.go`).
 const HOTPLUGGED_DISK: Pods = Pods {
     maker: Maker::Kubernetes(&[("", "Pod")]),
@@ -38,9 +37,10 @@ const HOTPLUGGED_DISK: Pods = Pods {
 };
 
 /// kubevirt/kubevirt: `docs/handling-eviction-requests.md`,
-/// `pkg/virt-operator/resource/generate/components/webhooks.go`, `pkg/virtctl/vm/stop.go`. Since
-/// 1.6 it makes no budgets: its webhook alone holds evictions. Two machines leave a node at a time,
-/// five in the cluster.
+/// `pkg/virt-operator/resource/generate/components/webhooks.go`, `pkg/virtctl/vm/stop.go`.
+///
+/// Since 1.6, KubeVirt creates no PDBs and blocks evictions only through its webhook. It runs up to
+/// two migrations per source node and five per cluster at a time.
 pub(super) const KUBEVIRT: Operator = Operator {
     name: "KubeVirt",
     pods: &[
@@ -77,8 +77,8 @@ pub(super) const KUBEVIRT: Operator = Operator {
 };
 
 /// kubernetes-sigs/lws: `pkg/controllers/pod_controller.go`,
-/// `api/leaderworkerset/v1/leaderworkerset_types.go`. KServe's LLMInferenceService makes such
-/// groups. With restartPolicy None a pod is lost alone.
+/// `api/leaderworkerset/v1/leaderworkerset_types.go`. KServe's LLMInferenceService creates such
+/// groups. With `restartPolicy: None`, losing a pod does not restart its group.
 pub(super) const LEADER_WORKER_SET: Operator = Operator {
     name: "LeaderWorkerSet",
     pods: &[Pods {
@@ -134,9 +134,10 @@ pub(super) const KUBERAY: Operator = Operator {
     ..Operator::PLAIN
 };
 
-/// hashicorp/vault-helm: `templates/server-statefulset.yaml`, `templates/_helpers.tpl`. A chart
-/// without an operator: nothing is written back. Its budget allows (n-1)/2 of n servers to be away,
-/// and with one server ignores what the values say.
+/// hashicorp/vault-helm: `templates/server-statefulset.yaml`, `templates/_helpers.tpl`.
+///
+/// This is a chart without an operator, so manual changes are not reverted. Its PDB allows (n-1)/2
+/// of n servers to be unavailable, and ignores the configured value if there is only one server.
 pub(super) const VAULT: Operator = Operator {
     name: "Vault",
     pods: &[Pods {
@@ -173,10 +174,12 @@ const fn kruise(kind: &'static str, argument: &'static str) -> Resource {
     Resource { group: "apps.kruise.io", kind, argument }
 }
 
-/// openkruise/kruise: `apis/apps/pub/lifecycle.go`. kubectl before 1.34 refuses the node for its
-/// DaemonSet's pods (`k8s.io/kubectl/pkg/drain/filters.go`). Its webhook for all evictions,
-/// `vpodeviction.kb.io`, is left out: it refuses (403) only what a PodUnavailableBudget holds,
-/// which is not read. So are the finalizers of `spec.lifecycle.preDelete`, which have any name.
+/// openkruise/kruise: `apis/apps/pub/lifecycle.go`. kubectl before 1.34 refuses to drain a node
+/// with pods of a Kruise DaemonSet (`k8s.io/kubectl/pkg/drain/filters.go`).
+///
+/// The `vpodeviction.kb.io` webhook, which sees all evictions, is not modeled. It rejects (403)
+/// only pods protected by a PodUnavailableBudget, and those objects are not read. The finalizers of
+/// `spec.lifecycle.preDelete` are not modeled either, because their names are arbitrary.
 pub(super) const KRUISE: Operator = Operator {
     name: "OpenKruise",
     pods: &[
@@ -213,8 +216,8 @@ pub(super) const ROLLOUTS: Operator = Operator {
     ..Operator::PLAIN
 };
 
-/// loft-sh/vcluster: `pkg/util/translate/translate.go`. The Service that owns the pod is its
-/// controller since 0.6, if the pod has a controller inside.
+/// loft-sh/vcluster: `pkg/util/translate/translate.go`. Since 0.6, the owning Service is marked as
+/// the pod's controller if the pod has a controller in the virtual cluster.
 pub(super) const VCLUSTER: Operator = Operator {
     name: "vcluster",
     pods: &[Pods {
@@ -234,8 +237,8 @@ pub(super) const VCLUSTER: Operator = Operator {
 };
 
 /// operator-framework/operator-lifecycle-manager:
-/// `pkg/controller/registry/reconciler/reconciler.go`. The reference is a controller's since 0.25;
-/// before, a drain needs `--force`.
+/// `pkg/controller/registry/reconciler/reconciler.go`. The owner reference is a controller
+/// reference since 0.25. With older versions, a drain needs `--force`.
 pub(super) const OLM: Operator = Operator {
     name: "the Operator Lifecycle Manager",
     pods: &[Pods {
@@ -252,8 +255,9 @@ pub(super) const OLM: Operator = Operator {
     ..Operator::PLAIN
 };
 
-/// openshift/openshift-controller-manager: `pkg/apps/deploymentconfig/deploymentconfig_controller.go`.
-/// It sets back how many pods its ReplicationControllers want.
+/// openshift/openshift-controller-manager:
+/// `pkg/apps/deploymentconfig/deploymentconfig_controller.go`. The controller reverts changes to
+/// the replica count of its ReplicationControllers.
 pub(super) const DEPLOYMENT_CONFIG: Operator = Operator {
     name: "the DeploymentConfig controller",
     pods: &[Pods {
@@ -270,8 +274,8 @@ pub(super) const DEPLOYMENT_CONFIG: Operator = Operator {
     ..Operator::PLAIN
 };
 
-/// openshift/library-go: `pkg/operator/staticpod/controller/guard/guard_controller.go`. Nobody owns
-/// the pod in its metadata, so a drain needs `--force`.
+/// openshift/library-go: `pkg/operator/staticpod/controller/guard/guard_controller.go`. The pod has
+/// no owner reference, so a drain needs `--force`.
 pub(super) const GUARD: Operator = Operator {
     name: "the operator of the static pod that it guards",
     pods: &[Pods {

@@ -1,4 +1,4 @@
-//! What becomes of a pod, by whom it belongs to.
+//! Determines which operator manages a pod, how it is recreated and what its loss means.
 
 use crate::cluster::objects::{OwnerReference, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
@@ -7,21 +7,23 @@ use super::entry::{Operator, Pods, Recreation, Replicas, Resource, When, has};
 use super::step::{Names, OwningResource, Step};
 use super::{OPERATORS, owners};
 
-/// A pod, and whom it belongs to beside Kubernetes' own controllers.
+/// A pod and its ownership beyond the built-in controllers.
 #[derive(Clone, Debug)]
 pub struct OperatorInfo<'a> {
     snapshot: &'a Snapshot,
     pod: &'a Pod,
     known: Option<(&'static Operator, &'static Pods)>,
     above: Vec<&'a OwnerReference>,
-    /// Name of the resource, or of the release; empty where neither is told.
+    /// Name of the resource or release, or empty if unknown.
     name: &'a str,
-    /// The custom resource that writes back what is changed by hand, if there is one.
+    /// The custom resource that reverts manual changes, if any.
     pub owning_resource: Option<OwningResource<'a>>,
 }
 
-/// Whom a pod belongs to; `None` where the rules of Kubernetes tell everything, or nobody owns it.
-/// GPUStack's own tenants are told by [`crate::gpustack::tenants`], which is to be asked first.
+/// Identifies the operator that manages a pod. Returns `None` if the standard Kubernetes rules
+/// fully describe the pod, or if nothing owns it.
+///
+/// Check [`crate::gpustack::tenants`] first, which handles GPUStack's own pods.
 pub fn of_pod<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Option<OperatorInfo<'a>> {
     let above = owners::above(snapshot, &pod.metadata);
     let labels = &pod.metadata.labels;
@@ -43,8 +45,8 @@ pub fn of_pod<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Option<OperatorInfo<'
     })
 }
 
-/// The custom resource at the end of the owners, or the one that a label names where that end was
-/// not read.
+/// Returns the outermost custom resource in the owner chain, or the one that a label names if the
+/// chain was not read that far.
 fn owning_resource<'a>(
     above: &[&'a OwnerReference],
     pods: Option<&Pods>,
@@ -67,7 +69,7 @@ fn owning_resource<'a>(
     }
 }
 
-/// The resource of the catalogue that the reference names.
+/// Returns the catalog's resource for an owner reference.
 pub(super) fn resource(owner: &OwnerReference) -> Option<&'static Resource> {
     let of_pods =
         OPERATORS.iter().flat_map(|operator| operator.pods).flat_map(|pods| pods.resources);
@@ -77,12 +79,12 @@ pub(super) fn resource(owner: &OwnerReference) -> Option<&'static Resource> {
 }
 
 impl<'a> OperatorInfo<'a> {
-    /// The operator's name, if it is known.
+    /// Returns the operator's name, if known.
     pub fn operator(&self) -> Option<&'static str> {
         self.known.map(|(operator, _)| operator.name)
     }
 
-    /// What becomes of the pod.
+    /// Returns how the pod is recreated.
     pub fn recreation(&self) -> Recreation {
         match self.known {
             Some((_, pods))
@@ -100,7 +102,7 @@ impl<'a> OperatorInfo<'a> {
         }
     }
 
-    /// What becomes of the pod, as a sentence without its end, and how long that may take.
+    /// Describes how the pod is recreated and how long that may take, without a final period.
     pub fn does(&self) -> String {
         let recreation = self.recreation();
         match (self.known, self.above.first()) {
@@ -123,20 +125,20 @@ impl<'a> OperatorInfo<'a> {
         }
     }
 
-    /// Whether it may have work under way that nothing starts again.
+    /// Returns whether evicting the pod may lose in-progress work that nothing restarts.
     pub fn loses_work(&self) -> bool {
         self.known.is_some_and(|(_, pods)| pods.loses_work)
     }
 
-    /// What must have happened before a replacement is Ready, if more than a start: then it is not
-    /// Ready by itself.
+    /// Returns what must happen before a replacement becomes Ready, if it does not become Ready on
+    /// its own.
     pub fn ready_once(&self) -> Option<&'static str> {
         let (_, pods) = self.known?;
         Some(pods.ready_once).filter(|once| !once.is_empty())
     }
 
-    /// What the loss of the pod means, as a sentence without its end. Looks at the namespace's
-    /// pods.
+    /// Describes the impact of losing the pod, without a final period. Scans the namespace's pods
+    /// for peers.
     pub fn loss(&self) -> String {
         match self.known {
             Some((_, pods)) if self.alone() == Some(true) => pods.alone.to_owned(),
@@ -145,14 +147,14 @@ impl<'a> OperatorInfo<'a> {
         }
     }
 
-    /// What the loss of a pod means whose owner nobody here knows.
+    /// Describes the impact of losing a pod whose owner is not in the catalog.
     fn strangers_loss(&self) -> String {
         let owner = self.above.first();
         let policy = self.pod.spec.restart_policy.as_deref().unwrap_or("Always");
         if policy != "Always" && self.recreation() != Recreation::Kubernetes {
             return format!("it is work that runs once (restartPolicy {policy}), and may be lost");
         }
-        // A set gives its pods names of their own.
+        // A replicated owner gives each pod a distinct name, so a shared name implies a singleton.
         if owner.is_some_and(|owner| owner.name == self.pod.metadata.name) {
             return "it is a single thing with a state of its own, which may be lost".to_owned();
         }
@@ -164,13 +166,14 @@ impl<'a> OperatorInfo<'a> {
         loss.to_owned()
     }
 
-    /// Whether there is no other pod like it; `None` where not all pods of the namespace were read.
+    /// Returns whether the pod has no peer outside its own group, or `None` if the namespace's pods
+    /// were not all read.
     pub fn alone(&self) -> Option<bool> {
         let others = self.others().ok()?;
         Some(others.iter().all(|other| self.same_group(other)))
     }
 
-    /// The pods of its group, which are lost with it: on other nodes too.
+    /// Returns the other pods of its group that are lost with it, including those on other nodes.
     ///
     /// # Errors
     /// The namespace's pods were not read.
@@ -191,7 +194,7 @@ impl<'a> OperatorInfo<'a> {
         group(self.pod).is_some_and(|own| group(other) == Some(own))
     }
 
-    /// The other pods of the same owner, or of the same entry and resource.
+    /// Returns the pod's peers: pods with the same owner, or the same catalog entry and resource.
     pub fn others(&self) -> Result<Vec<&'a Pod>, NotRead> {
         let pods = self.snapshot.pods.in_namespace(&self.pod.metadata.namespace)?;
         let direct = |pod: &Pod| {
@@ -209,7 +212,7 @@ impl<'a> OperatorInfo<'a> {
             {
                 return false;
             }
-            // What the resource itself makes needs no further look.
+            // Pods with the same direct owner are peers without a catalog lookup.
             owner == own && own.is_some()
                 || of_pod(self.snapshot, other).is_some_and(|other| {
                     other.name == self.name
@@ -219,10 +222,12 @@ impl<'a> OperatorInfo<'a> {
         Ok(pods.iter().filter(same).collect())
     }
 
-    /// How there come to be more pods like it, in the resource that writes its workload back;
-    /// `None` where more do not help. Without a [`OperatorInfo::owning_resource`] the workload is scaled by hand,
-    /// as any other. A number is told only where all pods of the namespace were read, as a lower
-    /// one would take pods away.
+    /// Builds the step that adds a replica through the owning resource.
+    ///
+    /// Returns `None` if more replicas do not help, or if there is no
+    /// [`OperatorInfo::owning_resource`], in which case the workload is scaled directly. The step
+    /// names a replica count only if all pods of the namespace were read, because an undercount
+    /// would scale the workload down.
     pub fn one_more(&self) -> Option<Step> {
         let owning_resource = self.owning_resource.as_ref()?;
         let (_, pods) = self.known?;
@@ -240,7 +245,7 @@ impl<'a> OperatorInfo<'a> {
         }
     }
 
-    /// How many there are: pods, or groups of them.
+    /// Returns the current replica count, in pods or in groups of pods.
     fn count(&self) -> Option<usize> {
         let others = self.others().ok()?;
         let (_, pods) = self.known?;
@@ -258,13 +263,13 @@ impl<'a> OperatorInfo<'a> {
         Some(groups.len())
     }
 
-    /// Whether the operator is one whose habits are known here.
+    /// Returns whether the operator is in the catalog.
     pub fn is_known(&self) -> bool {
         self.known.is_some()
     }
 
-    /// What helps, the best first: settings of its own resource. Of an owner that nobody here
-    /// knows, a look at it.
+    /// Returns remedies that use the operator's own resource, best first. For an owner that is not
+    /// in the catalog, suggests inspecting it.
     pub fn steps(&self) -> Vec<Step> {
         let Some((_, pods)) = self.known else {
             return self.owning_resource.iter().map(look).collect();
@@ -278,7 +283,7 @@ impl<'a> OperatorInfo<'a> {
             .collect()
     }
 
-    /// The names that texts about the pod may need.
+    /// Returns the placeholder values for texts about this pod.
     pub(super) fn names(&self) -> Names<'_> {
         let other =
             self.others().ok().and_then(|others| others.into_iter().find(|other| other.ready()));
@@ -293,7 +298,8 @@ impl<'a> OperatorInfo<'a> {
     }
 }
 
-/// Whether an advice helps where there are others, or none, or that is not known.
+/// Returns whether advice applies. If it is unknown whether the pod has peers, assumes that it
+/// does.
 pub(super) fn applies(when: When, alone: Option<bool>) -> bool {
     match when {
         When::Always => true,
@@ -309,7 +315,7 @@ fn taking(time: &str) -> String {
     }
 }
 
-/// The step for an owner that nobody here knows.
+/// Builds the step that inspects an owner that is not in the catalog.
 fn look(owning_resource: &OwningResource<'_>) -> Step {
     let resource = format!("{}/{}", owning_resource.argument, owning_resource.name);
     Step {

@@ -1,20 +1,20 @@
-//! Texts and commands with the names filled in.
+//! Turns advice templates into concrete steps by filling in their placeholders.
 
 use crate::cluster::objects::OwnerReference;
 
 use super::entry::{Advice, Resource};
 
-/// What to do next.
+/// A suggested action for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// In words.
+    /// Description of the action.
     pub text: String,
-    /// The program and its arguments, unquoted; empty where there is no command. The program is
-    /// `kubectl`, or one that takes the same connection flags after its arguments.
+    /// The program and its unquoted arguments, or empty if there is no command. The program is
+    /// `kubectl`, or another that accepts the same connection flags after its arguments.
     pub command: Vec<String>,
 }
 
-/// What placeholders stand for; what is empty is not known.
+/// Values for placeholders. An empty string means that the value is unknown.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Names<'a> {
     pub kind: &'a str,
@@ -27,7 +27,7 @@ pub(super) struct Names<'a> {
 }
 
 impl Names<'_> {
-    /// The text with the names; `None` where one that it needs is not known.
+    /// Fills in the placeholders, or returns `None` if a required value is unknown.
     pub(super) fn fill(&self, text: &str) -> Option<String> {
         let names = [
             ("{kind}", self.kind),
@@ -46,7 +46,7 @@ impl Names<'_> {
         (!missing).then_some(filled)
     }
 
-    /// The advice with the names; `None` where one that it needs is not known.
+    /// Builds a step from advice, or returns `None` if a required value is unknown.
     pub(super) fn step(&self, advice: &Advice) -> Option<Step> {
         let words: Option<Vec<String>> =
             advice.command.split_whitespace().map(|word| self.fill(word)).collect();
@@ -54,13 +54,13 @@ impl Names<'_> {
     }
 }
 
-/// A custom resource that writes back what it owns: workloads, budgets and pods are changed in it.
+/// A custom resource that reconciles its workloads, PDBs and pods, so changes must be made in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OwningResource<'a> {
     pub kind: &'a str,
     pub name: &'a str,
     pub namespace: &'a str,
-    /// How kubectl is told the kind.
+    /// The resource type as passed to kubectl.
     pub argument: String,
 }
 
@@ -93,7 +93,7 @@ impl<'a> OwningResource<'a> {
         }
     }
 
-    /// The way to any change of what it owns.
+    /// Builds the generic step that edits this resource.
     pub fn edit(&self) -> Step {
         self.edited(format!("change it in {self}, which writes it back"))
     }

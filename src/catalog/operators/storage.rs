@@ -1,4 +1,4 @@
-//! Storage. OpenEBS' engines are DaemonSets (a drain does not evict them).
+//! Storage systems. OpenEBS has no entry: its engines are DaemonSets, which a drain does not evict.
 
 use super::entry::{Advice, Budget, During, Maker, Operator, Pods, Recreation, Replicas, Resource};
 
@@ -10,7 +10,7 @@ const INSTANCE_MANAGER: Resource = Resource {
 
 /// longhorn/longhorn-manager: `controller/instance_manager_controller.go`,
 /// `controller/kubernetes_pdb_controller.go`, `controller/share_manager_controller.go`,
-/// `types/setting.go`. None of its budgets names an owner.
+/// `types/setting.go`. Its PDBs have no owner references.
 pub(super) const LONGHORN: Operator = Operator {
     name: "Longhorn",
     pods: &[
@@ -68,8 +68,8 @@ const CSI_ATTACHER: Budget = Budget {
     ..Budget::PLAIN
 };
 
-/// awslabs/mountpoint-s3-csi-driver: `pkg/podmounter/mppod/creator.go`. A bare pod for each bucket
-/// that pods of its node read; it ends once they have.
+/// awslabs/mountpoint-s3-csi-driver: `pkg/podmounter/mppod/creator.go`. The driver runs one bare
+/// pod per node for each bucket in use there. That pod exits after the pods that read the bucket.
 pub(super) const MOUNTPOINT_S3: Operator = Operator {
     name: "Mountpoint for S3",
     pods: &[Pods {
@@ -85,7 +85,7 @@ pub(super) const MOUNTPOINT_S3: Operator = Operator {
 const CEPH_CLUSTER: Resource =
     Resource { group: "ceph.rook.io", kind: "CephCluster", argument: "cephcluster" };
 
-/// Rook leaves budgets that exist when it stops to manage them.
+/// Advice to disable Rook's PDB management. Rook does not delete existing PDBs when it is disabled.
 const UNMANAGED: Advice = Advice::always(
     "as a last resort, set disruptionManagement.managePodBudgets: false in {kind}/{name}. Only \
         then delete its PDBs",
@@ -102,7 +102,7 @@ const ROOK_PODS: Pods = Pods {
 /// rook/rook: `pkg/operator/ceph/cluster/osd/spec.go`,
 /// `pkg/operator/ceph/disruption/clusterdisruption/osd.go` and `reconcile.go`,
 /// `pkg/operator/ceph/cluster/mon/drain.go` and `health.go`,
-/// `pkg/operator/ceph/cluster/mgr/drain.go`. It looks every 15 to 30 s.
+/// `pkg/operator/ceph/cluster/mgr/drain.go`. The operator reconciles every 15 to 30 seconds.
 pub(super) const ROOK: Operator = Operator {
     name: "Rook",
     pods: &[
@@ -188,7 +188,7 @@ pub(super) const ROOK: Operator = Operator {
     ..Operator::PLAIN
 };
 
-/// minio/operator, which makes no budget.
+/// minio/operator, which creates no PDB.
 pub(super) const MINIO: Operator = Operator {
     name: "MinIO's operator",
     pods: &[Pods {

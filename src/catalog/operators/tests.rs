@@ -15,7 +15,7 @@ const KNOWN: Names<'_> = Names {
     other: "other",
 };
 
-/// Whether a text holds something like `{name}`.
+/// Returns whether a text contains a placeholder such as `{name}`.
 fn holds_a_placeholder(text: &str) -> bool {
     let inside = text.split('{').skip(1).filter_map(|rest| rest.split_once('}'));
     inside.into_iter().any(|(inside, _)| {
@@ -63,8 +63,7 @@ fn every_entry_is_complete() {
     }
 }
 
-/// A pod in namespace `n` on node `a`, with an owner given as `GROUP/VERSION KIND NAME`, and
-/// labels.
+/// Builds a pod in namespace `n` on node `a`. The owner is given as `GROUP/VERSION KIND NAME`.
 fn pod(name: &str, owner: &str, labels: &str) -> String {
     let owners = match owner.split(' ').collect::<Vec<_>>()[..] {
         [version, kind, owner] => {
@@ -78,7 +77,7 @@ fn pod(name: &str, owner: &str, labels: &str) -> String {
     )
 }
 
-/// An object in namespace `n` with an owner, as for [`pod`].
+/// Builds an object in namespace `n`, with the owner given as for [`pod`].
 fn owned(version: &str, kind: &str, name: &str, owner: &str) -> String {
     pod(name, owner, "")
         .replace("apiVersion: v1, kind: Pod", &format!("apiVersion: {version}, kind: {kind}"))
@@ -179,7 +178,7 @@ fn a_database_alone_and_among_others() {
     assert!(line(&found.one_more().unwrap()).ends_with("--replicas=3"));
     assert_eq!(info(&among, "orders-2").recreation(), Recreation::SameName);
 
-    // A number that is too low would take instances away.
+    // An undercount would scale the database down.
     let unread = without(&[Kind::Pod], &primary);
     let found = info(&unread, "orders-1");
     assert_eq!(
@@ -199,7 +198,7 @@ fn a_group_is_lost_as_a_whole_and_scaled_as_one() {
         pod(name, &format!("apps/v1 StatefulSet set-{name}"), &labels)
     };
     let one = member("chat-0", "0") + &member("chat-0-1", "0") + &member("chat-0-2", "0");
-    // The StatefulSets were not read: the labels tell.
+    // The StatefulSets were not read, so the labels identify the group.
     let cluster = snapshot(&one);
     let found = info(&cluster, "chat-0-1");
     let lost: Vec<&str> =
@@ -260,7 +259,7 @@ fn what_kubernetes_tells_and_what_nobody_does() {
     let ring = info(&cluster, "ring-0");
     assert_eq!(ring.does(), "Ring/ring may recreate it, or not");
     assert_eq!(line(&ring.steps()[0]), "kubectl describe ring.example.com/ring -n n");
-    // Whether it can run more of them is for its operator to say.
+    // Only the unknown operator could say whether it scales.
     assert!(ring.one_more().is_none());
 
     let deep = info(&cluster, "deep-0");
@@ -273,7 +272,7 @@ fn what_kubernetes_tells_and_what_nobody_does() {
     assert!(info(&cluster, "odd").owning_resource.is_none());
 }
 
-/// A budget in namespace `n`, and who wrote it.
+/// Builds a PDB in namespace `n` with the given owner and selector.
 fn budget(name: &str, owner: &str, selects: &str) -> String {
     let selector = format!("spec: {{minAvailable: 1, selector: {{matchLabels: {{{selects}}}}}}}");
     owned("policy/v1", "PodDisruptionBudget", name, owner).replace("spec: {nodeName: a}", &selector)
@@ -308,7 +307,7 @@ fn a_budget_of_an_only_primary_stands_and_that_of_one_among_others_moves() {
     let held = cluster.pods.find("n", "orders-1").unwrap();
     assert!(!found.stands() && found.does().starts_with("CloudNativePG switches over"));
     assert_eq!(line(&found.steps(held)[0]), "kubectl-cnpg promote orders orders-2 -n n");
-    // Whether it is alone is not known.
+    // Without the pods, it is unknown whether the instance has peers.
     let unread = without(&[Kind::Pod], &alone);
     assert!(!guard(&unread, "orders-primary").unwrap().stands());
 }

@@ -1,17 +1,16 @@
-//! Work that ends: workflows, training, builds. What is lost of it starts over, or is lost for
-//! good.
+//! Batch workloads: workflows, training jobs and builds. Evicted work either restarts or is lost.
 
 use super::entry::{Advice, Budget, During, Maker, Operator, Pods, Recreation, Resource};
 
 const JOB: Maker = Maker::Kubernetes(&[("batch", "Job")]);
 
-/// No setting lets a build survive the eviction.
+/// Advice to wait for running builds, because no setting lets a build survive eviction.
 const AFTER_THE_BUILDS: Advice = Advice::always(
     "cordon the node, wait until its builds have ended, then drain it",
     "kubectl cordon {node}",
 );
 
-/// A budget that its operator deletes together with the work.
+/// A PDB that its operator deletes when the work finishes.
 const ENDS_WITH_THE_WORK: Budget = Budget {
     during: During::MakesRoom,
     does: "deletes it when the work that it guards has ended",
@@ -46,8 +45,8 @@ pub(super) const ARGO_WORKFLOWS: Operator = Operator {
 };
 
 /// tektoncd/pipeline: `pkg/reconciler/taskrun/taskrun.go`, `docs/pipelines.md`,
-/// `pkg/reconciler/pipelinerun/affinity_assistant.go`. The assistant does no work: it keeps the
-/// tasks of a pipeline on the node of their disk, and there is one for each disk.
+/// `pkg/reconciler/pipelinerun/affinity_assistant.go`. The affinity assistant runs no tasks. There
+/// is one per volume, and it keeps a pipeline's tasks on that volume's node.
 pub(super) const TEKTON: Operator = Operator {
     name: "Tekton",
     pods: &[
@@ -73,8 +72,8 @@ pub(super) const TEKTON: Operator = Operator {
     ..Operator::PLAIN
 };
 
-/// kubernetes-sigs/jobset: `site/content/en/docs/concepts/_index.md`. A TrainJob of Kubeflow makes
-/// one.
+/// kubernetes-sigs/jobset: `site/content/en/docs/concepts/_index.md`. Kubeflow's TrainJob creates a
+/// JobSet.
 pub(super) const JOBSET: Operator = Operator {
     name: "JobSet",
     pods: &[Pods {
@@ -103,7 +102,7 @@ const MPI: Pods = Pods {
 };
 
 /// kubeflow/training-operator v1.9.0: `pkg/controller.v1/common/pod.go`; kubeflow/mpi-operator:
-/// `pkg/controller/mpi_job_controller.go`. What the other ranks do is inferred.
+/// `pkg/controller/mpi_job_controller.go`. The effect on the other ranks is inferred.
 pub(super) const KUBEFLOW: Operator = Operator {
     name: "Kubeflow's training operator",
     pods: &[
@@ -159,8 +158,8 @@ pub(super) const SPARK: Operator = Operator {
 const FLINK_DEPLOYMENT: Resource =
     Resource { group: "flink.apache.org", kind: "FlinkDeployment", argument: "flinkdeployment" };
 
-/// apache/flink: `Fabric8FlinkKubeClient.java`. The job manager's Deployment owns the task
-/// managers, which it does not make.
+/// apache/flink: `Fabric8FlinkKubeClient.java`. The job manager's Deployment owns the task manager
+/// pods but does not create them.
 pub(super) const FLINK: Operator = Operator {
     name: "Flink's job manager",
     pods: &[
@@ -200,8 +199,8 @@ pub(super) const VOLCANO: Operator = Operator {
 };
 
 /// actions/actions-runner-controller:
-/// `controllers/actions.github.com/ephemeralrunner_controller.go`; the finalizer is that of its
-/// older kinds (`controllers/actions.summerwind.net/runner_pod_controller.go`).
+/// `controllers/actions.github.com/ephemeralrunner_controller.go`. The finalizer belongs to the
+/// legacy runner kinds (`controllers/actions.summerwind.net/runner_pod_controller.go`).
 pub(super) const ACTIONS_RUNNERS: Operator = Operator {
     name: "GitHub's runner controller",
     pods: &[Pods {
@@ -239,8 +238,8 @@ pub(super) const JENKINS: Operator = Operator {
     ..Operator::PLAIN
 };
 
-/// gitlab.com/gitlab-org/gitlab-runner, by its documentation, work item 38678 and merge request
-/// 6331. The pod owns its budget.
+/// gitlab.com/gitlab-org/gitlab-runner: based on its documentation, work item 38678 and merge
+/// request 6331. The pod owns its PDB.
 pub(super) const GITLAB: Operator = Operator {
     name: "GitLab's runner",
     pods: &[Pods {
