@@ -413,7 +413,7 @@ fn retract_impossible(
         let Some(advised) = advised_change(&finding.remedy, search.clusters.base) else { continue };
         let same_workload = |change: &&Change| change.adds_pod_to() == advised.adds_pod_to();
         match chosen.iter().find(same_workload) {
-            // A finding advises a scale-up only with evidence, so it remains valid beside a restart.
+            // A finding advises a scale-up only with evidence, so it stays valid beside a restart.
             Some(change) if *change == advised || change.restarted().is_some() => {}
             Some(_) => finding.remedy = Remedy::new("run the commands of the way out"),
             None if search.impossible.keys().any(|change| same_workload(&change)) => {

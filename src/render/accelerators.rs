@@ -101,7 +101,6 @@ impl view::Rows for Accelerators {
         page.section("Nodes", [table.into()]);
     }
 
-    /// The nodes.
     fn names(&self) -> Vec<String> {
         self.nodes.iter().map(|node| format!("node/{}", node.node)).collect()
     }

@@ -1,4 +1,5 @@
-//! What the caller accepted: shown, and out of the verdict, but it happens all the same.
+//! Renders findings accepted with `--accept`, which are shown but excluded from the verdict. Also
+//! defines the wrapper that adds them and the headline to JSON and YAML output.
 
 use serde::Serialize;
 
@@ -7,7 +8,7 @@ use crate::document::finding::{Finding, Verdict};
 use crate::document::words::{NAMED, some_of};
 use crate::render::page::{RESULT, Report, TO_DO};
 
-/// The verdict as a word; no `safe` above what the caller accepted.
+/// Returns the verdict's label: `accepted` instead of `safe` if any finding was accepted.
 pub fn word(verdict: Verdict, accepted: bool) -> &'static str {
     match verdict {
         Verdict::Safe if accepted => "accepted",
@@ -15,7 +16,7 @@ pub fn word(verdict: Verdict, accepted: bool) -> &'static str {
     }
 }
 
-/// What to do where only accepted findings speak against it.
+/// Returns the "To do" text for a result whose only problems are accepted findings.
 pub fn reminder(findings: &[Finding]) -> Option<String> {
     let mut codes: Vec<String> =
         accepted(findings).map(|finding| finding.code.as_str().to_owned()).collect();
@@ -53,7 +54,7 @@ pub struct Answer<'a, D> {
 }
 
 impl<'a, D: Report> Answer<'a, D> {
-    /// The document with its accepted findings.
+    /// Wraps a document with its headline and accepted findings.
     pub fn of(document: &'a D) -> Self {
         let accepted = document.findings().map(|findings| accepted(findings).collect());
         let page = document.page(false);

@@ -1,5 +1,5 @@
-//! A page in few words, for readers who pay for each: the answer first, then as much of the rest as
-//! there is room for.
+//! Renders a page within a word limit, for readers that pay per token. The headline comes first,
+//! followed by as much detail as fits.
 
 use crate::document::finding::Severity;
 use crate::document::words::sentence;
@@ -8,17 +8,18 @@ use crate::render::style::Tint;
 use crate::render::table::{NONE, Row, Table};
 use crate::text::harmless;
 
-/// Details of one kind that are named before they are counted.
+/// Number of consecutive detail lines that are listed before the rest are only counted.
 const NAMED: usize = 3;
 
-/// The page in up to so many words, and where the rest is if something is left out.
+/// Renders the page in at most `words` words. If anything is omitted, ends with `rest`, which says
+/// where to get the full output.
 pub fn text(page: &Page, words: usize, rest: &str) -> String {
     let rest = format!("There is more, and all commands: {rest}");
     let room = words.saturating_sub(count(&rest));
     let (mut kept, mut used, mut whole) = (Vec::new(), 0, true);
     for section in &page.sections {
         let lines = section_lines(section);
-        // Half of the commands would do half of it.
+        // Keep all commands of a section or none, because a partial list would do half the job.
         let parts = match section.blocks.iter().any(|block| matches!(block, Block::Command { .. }))
         {
             true => vec![lines],
@@ -38,7 +39,7 @@ pub fn text(page: &Page, words: usize, rest: &str) -> String {
     kept.iter().map(|line| harmless(line, false)).collect::<Vec<_>>().join("\n")
 }
 
-/// The lines of a section; of many details in a row the first ones.
+/// Returns the lines of a section, truncating long runs of detail lines.
 fn section_lines(section: &Section) -> Vec<String> {
     let is_detail = |block: &Block| matches!(block, Block::Prose(prose) if prose.depth > 0);
     let blocks: Vec<&Block> = section.blocks.iter().flat_map(Block::parts).collect();
@@ -85,7 +86,7 @@ fn labelled(prose: &Prose) -> String {
     }
 }
 
-/// What happens and its fix; nothing where both are said elsewhere.
+/// Formats a finding and its fix. Returns `None` if both are already shown elsewhere.
 fn finding(item: &Item) -> Option<String> {
     let remedy = &item.remedy;
     if item.message.is_empty() && remedy.text.is_empty() {
@@ -100,8 +101,8 @@ fn finding(item: &Item) -> Option<String> {
     Some(text)
 }
 
-/// A line for each row, without what is empty in it. A row that begins with a good mark says only
-/// that all is well.
+/// Returns one line per row, without empty cells. Skips rows whose first cell marks them as
+/// healthy.
 fn rows(table: &Table) -> Vec<String> {
     let good = |row: &&Row| row.cells.first().is_some_and(|cell| cell.tint == Some(Tint::Good));
     let row = |row: &Row| {

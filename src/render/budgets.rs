@@ -39,7 +39,6 @@ impl view::Rows for Budgets {
         }
     }
 
-    /// The budgets.
     fn names(&self) -> Vec<String> {
         self.budgets.iter().map(|budget| format!("poddisruptionbudget/{}", budget.name)).collect()
     }

@@ -1,4 +1,5 @@
-//! `--by-namespace`: what a drain means for each team, in a paragraph that can be sent to it.
+//! Renders `--by-namespace`: one paragraph per namespace, which can be sent to the team that owns
+//! it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,18 +10,18 @@ use crate::document::words::{self, NAMED, counted, sentence, some_of};
 use crate::render::page::Report;
 use crate::render::page::{Block, Headline, Page, Prose};
 
-/// Findings about what is not done, or begins again.
+/// Codes of findings about work that is lost or restarted.
 const OVER: [Code; 4] =
     [Code::JobInterrupted, Code::UnmanagedPod, Code::OrphanedPod, Code::AutoscalerMarkIgnored];
 
-/// Workloads that a paragraph names before it counts.
+/// Maximum number of workloads that a sentence names. The rest are counted.
 const WORKLOADS: usize = 8;
 
-/// The page for those whose pods are concerned.
+/// Builds the page for the teams whose pods the drain affects.
 pub fn page(doc: &DrainPreflight) -> Page {
     let whole = doc.page(false);
     let mut page = Page::new(format!("{}, by namespace", whole.title));
-    // What the operator has to do is not for the teams.
+    // Drop the notes, which are instructions for the cluster administrator.
     let answer = whole.headline().map(|answer| Headline { notes: Vec::new(), ..answer.clone() });
     page.section("", answer.map(Block::from));
     let mut rows: BTreeMap<&str, Vec<&EvictionRow>> = BTreeMap::new();
@@ -49,7 +50,7 @@ pub fn page(doc: &DrainPreflight) -> Page {
     page
 }
 
-/// What the rest says nothing of: that there is a better way.
+/// Mentions that a better plan exists, because the rest of the page describes the unchanged drain.
 fn way_out(doc: &DrainPreflight) -> Option<Prose> {
     let way = doc.ways.first().filter(|way| !way.before.is_empty())?;
     let down = crate::render::ways::result(way);
@@ -57,7 +58,7 @@ fn way_out(doc: &DrainPreflight) -> Option<Prose> {
     Some(Prose::text(format!("With the way out that {command} prints, {down} Without it:")))
 }
 
-/// What the API server does not do meanwhile, whoever asks.
+/// Describes the requests that the API server rejects during the drain, in every namespace.
 fn everybody(doc: &DrainPreflight) -> Vec<Prose> {
     let calls = doc.unserved.iter().filter(|row| {
         row.what != ServedKind::Service && row.until != Until::Already && !row.blast.is_empty()
@@ -80,7 +81,7 @@ fn everybody(doc: &DrainPreflight) -> Vec<Prose> {
     Vec::from_iter((!text.is_empty()).then(|| Prose::labelled("All namespaces", text)))
 }
 
-/// What pauses in a namespace and until when, what starts over, and which budget is in the way.
+/// Describes a namespace's outages, restarted work and blocking PDBs.
 fn paragraph(doc: &DrainPreflight, namespace: &str) -> String {
     let losses = doc.losses.iter().filter(|loss| loss.namespace == namespace);
     let (paused, fewer): (Vec<&WorkloadLoss>, Vec<&WorkloadLoss>) =

@@ -1,4 +1,4 @@
-//! An answer beside an earlier one: what is new, and what is gone.
+//! Renders `--since`: the findings that are new or resolved compared with an earlier result.
 
 use serde::Serialize;
 
@@ -19,12 +19,11 @@ pub struct Compared<'a, D> {
 }
 
 impl<'a, D: Report> Compared<'a, D> {
-    /// The document, and what is new in it.
     pub fn new(document: &'a D, changes: &'a Changes) -> Self {
         Self { document, changes }
     }
 
-    /// One finding for each change that is new.
+    /// Returns the current finding for each new entry.
     fn new_findings(&self) -> impl Iterator<Item = &Finding> {
         let findings = self.document.findings().unwrap_or_default();
         self.changes.new.iter().filter_map(|change| {
@@ -36,7 +35,7 @@ impl<'a, D: Report> Compared<'a, D> {
 }
 
 impl<D: Report> Report for Compared<'_, D> {
-    /// The changes with the fixes of what is new; `wide` adds the rest of the answer.
+    /// Shows the differences and the fixes for new findings. `wide` appends the full result.
     fn page(&self, wide: bool) -> Page {
         let Changes { new, gone, .. } = self.changes;
         let mut whole = self.document.page(wide);
@@ -98,7 +97,7 @@ fn since(changes: &Changes) -> String {
     }
 }
 
-/// `gpu-3 no longer drains: …`.
+/// Describes a new finding, such as `gpu-3 no longer drains: …`.
 fn came(change: &Change) -> String {
     let nodes = match (change.turned.as_slice(), change.nodes.as_slice()) {
         ([], []) => String::new(),
@@ -109,7 +108,7 @@ fn came(change: &Change) -> String {
     sentence(&format!("{nodes}{}", message(change)))
 }
 
-/// What is no longer so, and which nodes that helps.
+/// Describes a resolved finding, and names the nodes that drain again.
 fn went(change: &Change) -> String {
     let nodes = match change.turned.as_slice() {
         [] => String::new(),

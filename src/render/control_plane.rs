@@ -56,14 +56,13 @@ impl view::Rows for Members {
         page.section("Reboot", together);
     }
 
-    /// The nodes.
     fn names(&self) -> Vec<String> {
         self.nodes.iter().map(|node| format!("node/{}", node.node)).collect()
     }
 }
 
 impl Reboot {
-    /// A line about it.
+    /// Returns a warning about rebooting, or `None` if the reboot is safe.
     pub fn line(&self) -> Option<Prose> {
         let text = self.text().filter(|_| self.verdict != Verdict::Safe)?;
         Some(Prose::labelled("If you reboot", sentence(text)))

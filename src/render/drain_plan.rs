@@ -15,7 +15,7 @@ use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::ways;
 
-/// So many groups of nodes that must not be drained together are told.
+/// Maximum number of "Not together" node groups shown without `-o wide`.
 const APART: usize = 5;
 
 impl Report for DrainPlan {
@@ -66,7 +66,7 @@ impl Report for DrainPlan {
             })
         };
         let mut findings = Vec::from_iter(self.findings.iter().filter(bad).cloned());
-        // Each step ends with its uncordon anyway.
+        // Each step already ends with an uncordon, so show the alternative remedy instead.
         for remedy in findings.iter_mut().map(|finding| &mut finding.remedy) {
             if remedy.helps == Helps::After
                 && remedy.command.is_some()
@@ -86,7 +86,7 @@ impl Report for DrainPlan {
         page
     }
 
-    /// The nodes, in the order of their steps.
+    /// Returns the nodes in step order.
     fn names(&self) -> Vec<String> {
         let nodes = self.steps.iter().flat_map(|step| &step.nodes);
         nodes.map(|node| format!("node/{node}")).collect()
@@ -113,7 +113,7 @@ fn blocked(nodes: &[BlockedNode]) -> Table {
         }
         let mut notes =
             Vec::from_iter(node.others.values().take(NAMED).map(|why| format!("also: {why}")));
-        // The fix of the first is what to do.
+        // The first node's fix is already in the headline.
         if place > 0 && earlier.iter().all(|other| other.remedy != node.remedy) {
             let result = node.ways.first().map(|way| format!(" {RESULT}: {}", ways::result(way)));
             notes.push(format!("fix: {}{}", node.remedy.to_do(), result.unwrap_or_default()));
@@ -123,7 +123,8 @@ fn blocked(nodes: &[BlockedNode]) -> Table {
     table
 }
 
-/// With the namespace, if an object of the same name in another one blocks a node, too.
+/// Returns why a node is blocked. Adds the namespace if an object with the same name in another
+/// namespace also blocks a node.
 fn why_blocked(node: &BlockedNode, all: &[BlockedNode]) -> String {
     let Some(ObjectRef { name, namespace: Some(namespace), .. }) = &node.object else {
         return node.why.clone();
@@ -135,7 +136,7 @@ fn why_blocked(node: &BlockedNode, all: &[BlockedNode]) -> String {
     }
 }
 
-/// The commands for nodes that have no way out in the plan.
+/// Returns the remedy commands for blocked nodes that have no remediation plan.
 fn fixes(nodes: &[BlockedNode]) -> Vec<Block> {
     let mut commands: BTreeMap<&String, Vec<String>> = BTreeMap::new();
     for node in nodes {
@@ -181,7 +182,7 @@ fn headline(doc: &DrainPlan) -> Headline {
             some_in_words(some, NAMED)
         ),
     }];
-    // As the columns count them.
+    // These totals must match the table's columns.
     let evictions: usize = doc.steps.iter().map(|step| step.evictions).sum();
     let leaders: usize = doc.steps.iter().map(|step| step.leaders.len()).sum();
     let loads: usize = doc.steps.iter().map(|step| step.model_loads).sum();
@@ -238,7 +239,7 @@ fn steps(doc: &DrainPlan) -> Table {
     table
 }
 
-/// What else is to be known of a step.
+/// Returns the notes shown below a step. Each note lists at most `named` names.
 fn notes(doc: &DrainPlan, step: &PlanStep, named: usize) -> Vec<String> {
     let those = |is: &dyn Fn(&Baseline) -> bool| -> Vec<String> {
         let is_one =
@@ -274,7 +275,7 @@ fn notes(doc: &DrainPlan, step: &PlanStep, named: usize) -> Vec<String> {
         .collect()
 }
 
-/// What has to be Ready before the next step.
+/// Describes the workloads that must be Ready before the next step.
 fn waits(step: &PlanStep, named: usize) -> Option<String> {
     let workloads: Vec<String> = step
         .wait_for

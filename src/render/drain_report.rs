@@ -60,7 +60,6 @@ impl Report for DrainReport {
         page
     }
 
-    /// The nodes.
     fn names(&self) -> Vec<String> {
         self.nodes.iter().map(|node| format!("node/{node}")).collect()
     }

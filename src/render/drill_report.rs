@@ -7,11 +7,11 @@ use crate::render::page::{Block, Headline, Page, Prose, Report, TO_DO};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 
-/// Seconds by which a measured time may be too long: leaders renew their lease every two.
+/// Measurement tolerance in seconds. Leaders renew their lease every two seconds.
 const LOOKS: f64 = 2.0;
 
 impl DrillReport {
-    /// What is to be known beside the answer.
+    /// Returns the notes shown below the headline.
     fn notes(&self) -> Vec<Prose> {
         let to = self.to.as_deref().unwrap_or("no other replica");
         let mut notes = vec![Prose::text(format!("lease {}: {} -> {to}", self.lease, self.from))];
@@ -34,7 +34,7 @@ impl DrillReport {
         notes
     }
 
-    /// Whether the node was left cordoned.
+    /// Returns whether the drill left the node cordoned.
     fn left(&self) -> bool {
         !self.uncordoned && !matches!(self.outcome, DrillOutcome::Declined | DrillOutcome::Refused)
     }
@@ -97,7 +97,6 @@ impl Report for DrillReport {
         page
     }
 
-    /// The node.
     fn names(&self) -> Vec<String> {
         vec![format!("node/{}", self.node)]
     }

@@ -31,7 +31,7 @@ impl Report for DrainPreflights {
         page
     }
 
-    /// The nodes, worst first.
+    /// Returns the nodes, worst first.
     fn names(&self) -> Vec<String> {
         self.nodes.iter().map(|row| format!("node/{}", row.node)).collect()
     }
@@ -69,7 +69,7 @@ fn headline(doc: &DrainPreflights, wide: bool) -> Headline {
     }
 }
 
-/// How many drains do not finish, and what the others do; each number counts what its column shows.
+/// Counts the drains by outcome and by impact. Each count matches its column in the table.
 fn summary(doc: &DrainPreflights) -> Vec<String> {
     let all = doc.nodes.len();
     let count =
@@ -117,7 +117,7 @@ fn summary(doc: &DrainPreflights) -> Vec<String> {
     parts
 }
 
-/// How the drain of a node ends, as its column and the first line say it.
+/// Returns the phrase for a drain's outcome, used in both the table and the headline.
 fn drain(row: &NodePreflight) -> &'static str {
     match (row.outcome, row.certainty) {
         (DrainOutcome::Unknown | DrainOutcome::NotReached, _) => "is unknown",
@@ -130,12 +130,12 @@ fn drain(row: &NodePreflight) -> &'static str {
     }
 }
 
-/// What has to be read before there is an answer.
+/// Returns the finding about unread data, if it decides the verdict.
 fn unread(doc: &DrainPreflights) -> Option<&Finding> {
     Finding::deciding(&doc.findings).filter(|finding| finding.code == Code::NotAssessed)
 }
 
-/// Where to read about the worst node, and which nodes need nothing.
+/// Returns the "To do" text, which points to the worst node and suggests a safe one to start with.
 fn to_do(doc: &DrainPreflights) -> Option<String> {
     if let Some(unread) = unread(doc) {
         return Some(unread.remedy.to_do());
@@ -144,7 +144,7 @@ fn to_do(doc: &DrainPreflights) -> Option<String> {
     if worst.verdict == Verdict::Safe {
         return Some("drain one node at a time. `drain-plan` finds the best order.".to_owned());
     }
-    // Worst first, so those that disrupt least are the last.
+    // Nodes are sorted worst first, so the least disruptive one is last.
     let safe = doc.nodes.iter().rev().find(|row| row.verdict == Verdict::Safe);
     let safe = safe.map(|row| format!(" You can start with {}, which is safe.", row.node));
     Some(format!(
@@ -158,7 +158,7 @@ fn stands(row: &NodePreflight) -> bool {
     row.outcome != DrainOutcome::Finishes || row.certainty != Certainty::Certain
 }
 
-/// So many different causes stand below the rows.
+/// Maximum number of distinct causes shown below the rows without `-o wide`.
 const CAUSES: usize = 8;
 
 fn nodes(doc: &DrainPreflights, wide: bool) -> Vec<Block> {
@@ -213,7 +213,7 @@ fn nodes(doc: &DrainPreflights, wide: bool) -> Vec<Block> {
     std::iter::once(table.into()).chain(codes).chain(alone).collect()
 }
 
-/// Why the verdict of a node is not `safe`.
+/// Returns why a node's verdict is not `safe`.
 fn cause(row: &NodePreflight) -> Option<&String> {
     match &row.provided {
         Some(provided) => provided.why.as_ref(),
@@ -222,7 +222,7 @@ fn cause(row: &NodePreflight) -> Option<&String> {
     }
 }
 
-/// A cause, and the later rows that have it too.
+/// Formats a cause, and lists the later nodes that share it.
 fn with_its_nodes(doc: &DrainPreflights, why: &String) -> String {
     let rows = doc.nodes.iter().filter(|row| cause(row) == Some(why)).skip(1);
     match Vec::from_iter(rows.map(|row| row.node.clone())).as_slice() {
@@ -231,7 +231,7 @@ fn with_its_nodes(doc: &DrainPreflights, why: &String) -> String {
     }
 }
 
-/// The workloads that have no Ready pod at some moment: those of which that is certain, then others.
+/// Lists the workloads that have no Ready pod at some point, certain outages first.
 fn down(row: &NodePreflight, wide: bool) -> String {
     let named =
         |fate| row.down.iter().filter(move |down| down.fate == fate).map(|down| down.name.clone());

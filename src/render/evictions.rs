@@ -1,4 +1,4 @@
-//! The table of the pods on drained nodes, and of what becomes of them.
+//! Renders the table of pods on the drained nodes and what happens to each.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use crate::render::page::{Block, Prose};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, NONE, Table};
 
-/// The pods, node by node and round by round.
+/// Returns the pods sorted by node, then by eviction round.
 pub fn in_order(doc: &DrainPreflight) -> Vec<&EvictionRow> {
     let order = |row: &EvictionRow| {
         doc.nodes.iter().position(|node| *node == row.node).unwrap_or(usize::MAX)
@@ -24,8 +24,9 @@ pub fn in_order(doc: &DrainPreflight) -> Vec<&EvictionRow> {
     rows
 }
 
-/// The pods, and why replacements find no node, unless `said` says that. Of more than `rows` only
-/// those are shown that stand in the way of the drain.
+/// Builds the pod table, with the reasons why replacements cannot be scheduled unless `said`
+/// already contains them. If there are more than `rows` rows, shows only the pods that are not
+/// evicted or deleted.
 pub fn blocks(doc: &DrainPreflight, said: &str, rows: usize, wide: bool) -> Vec<Block> {
     let all = in_order(doc).into_iter();
     let mut groups = if wide {
@@ -45,7 +46,7 @@ pub fn blocks(doc: &DrainPreflight, said: &str, rows: usize, wide: bool) -> Vec<
         table.push_sharing(columns.cells(group, group[0], wide), below);
     }
     let mut totals = Vec::new();
-    // Where all is well the first lines have these numbers.
+    // If there is no problem, the headline already has these numbers.
     if many && doc.worst().is_some() {
         let gone = doc.gone().count();
         totals.extend(
@@ -61,7 +62,7 @@ pub fn blocks(doc: &DrainPreflight, said: &str, rows: usize, wide: bool) -> Vec<
     std::iter::once(table.into()).chain(totals).collect()
 }
 
-/// Pods of one controller with one fate, in the order of their first.
+/// Groups pods that share a controller, a node and an outcome, in order of first appearance.
 fn grouped<'a>(rows: impl Iterator<Item = &'a EvictionRow>) -> Vec<Vec<&'a EvictionRow>> {
     let mut groups: Vec<Vec<&EvictionRow>> = Vec::new();
     let mut known: BTreeMap<(&str, &str, &str), Vec<usize>> = BTreeMap::new();
@@ -88,7 +89,7 @@ fn grouped<'a>(rows: impl Iterator<Item = &'a EvictionRow>) -> Vec<Vec<&'a Evict
     groups
 }
 
-/// Which columns the table of evictions needs.
+/// The optional columns that the pod table includes.
 struct Columns {
     round: bool,
     node: bool,
@@ -120,7 +121,7 @@ impl Columns {
         headers
     }
 
-    /// Columns up to the action.
+    /// Returns the number of columns up to and including `ACTION`, which always stay in the row.
     fn fixed(&self) -> usize {
         2 + usize::from(self.round) + usize::from(self.node) + usize::from(self.namespace)
     }
@@ -162,7 +163,7 @@ impl Columns {
     }
 }
 
-/// What becomes of a replacement, in a few words.
+/// Summarizes what happens to a replacement pod.
 fn replacement(replacement: &Replacement, wide: bool) -> String {
     let nodes = match replacement.nodes.as_slice() {
         [] => String::new(),
@@ -204,14 +205,15 @@ fn replacement(replacement: &Replacement, wide: bool) -> String {
     }
 }
 
-/// Why nodes do not take it: where that is the news, and everywhere when `wide`.
+/// Explains why nodes reject a replacement pod. Without `wide`, includes only reasons that are not
+/// obvious or already shown.
 fn replacement_reasons(
     doc: &DrainPreflight,
     replacement: &Replacement,
     said: &str,
     wide: bool,
 ) -> Option<String> {
-    // Findings, and what was not checked, say why of the others.
+    // Other outcomes are explained by the findings and the "Not checked" section.
     let waits =
         matches!(replacement.outcome, ReplacementOutcome::Pending | ReplacementOutcome::NotCreated);
     let drained = |reason: &NodeReason| {
@@ -235,7 +237,7 @@ fn node_reason(reason: &NodeReason, wide: bool) -> String {
     }
 }
 
-/// The pods that stay, in one line.
+/// Counts the pods that the drain skips, by kind.
 fn kept(rows: &[EvictionRow]) -> Option<String> {
     let count = |of: &dyn Fn(Option<&str>) -> bool| {
         rows.iter()
@@ -246,7 +248,7 @@ fn kept(rows: &[EvictionRow]) -> Option<String> {
             .count()
     };
     let daemons = count(&|kind| kind == Some("DaemonSet"));
-    // The controller of a static pod's mirror is its node.
+    // The mirror pod of a static pod is owned by its Node.
     let statics = count(&|kind| kind == Some("Node"));
     let others = count(&|kind| !matches!(kind, Some("DaemonSet" | "Node")));
     let text =

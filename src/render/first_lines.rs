@@ -1,4 +1,4 @@
-//! The first lines of a drain preflight: what happens, what to do, and what comes of that.
+//! Builds the headline of `drain-preflight`: what happens, what to do, and the result of doing it.
 
 use crate::document::accepted::accepted;
 use crate::document::codes::Code;
@@ -18,7 +18,7 @@ pub fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
     let text = what_happens(doc);
     let way = doc.ways.first();
     let mut notes = Vec::new();
-    // The drain may be safe, and the work after it not.
+    // A safe drain may be followed by an unsafe reboot, so that warning comes first.
     notes.extend(doc.reboot.line().filter(|_| doc.reboot.verdict == Verdict::Unsafe));
     notes.push(Prose::labelled(TO_DO, format!("{}{}", before_a_reboot(doc), to_do(doc))));
     let changed = way.filter(|way| !way.as_it_is);
@@ -26,7 +26,7 @@ pub fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
         Some(way) => Some(Prose::labelled(RESULT, ways::result(way))),
         None => what_else(doc, way, &text),
     });
-    // What a way leaves to the reboot of models, its result has.
+    // A plan's result already mentions the models that go down with the reboot.
     let of_models = doc.reboot.findings.iter().all(|finding| finding.code == Code::SingleReplica);
     notes.extend(
         doc.reboot
@@ -51,23 +51,23 @@ pub fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
     }
 }
 
-/// The finding that the first line is about.
+/// Returns the finding that the first line describes.
 pub fn lead(doc: &DrainPreflight) -> Option<&Finding> {
     let stops = |finding: &&Finding| finding.counts() && finding.message == doc.drain.why;
     doc.findings.iter().find(stops).filter(|_| doc.header.provided.is_none()).or(doc.worst())
 }
 
-/// The finding that what to do is about, where there is no way out.
+/// Returns the finding whose remedy becomes the "To do" text. Returns `None` if there is a plan.
 pub fn to_fix(doc: &DrainPreflight) -> Option<&Finding> {
     let lead = lead(doc).filter(|_| doc.ways.is_empty())?;
     let helped = |finding: &&Finding| finding.counts() && !finding.remedy.text.is_empty();
     let all = || std::iter::once(lead).chain(&doc.findings).filter(helped);
-    // Where nothing helps against it before the drain, something may against another.
+    // Prefer a remedy that helps before the drain, even if it belongs to another finding.
     let before = all().find(|finding| matches!(finding.remedy.helps, Helps::First | Helps::Before));
     before.or_else(|| all().next()).or(Some(lead))
 }
 
-/// How the drain ends, and why the verdict is what it is.
+/// Returns the first line: the drain's outcome and the reason for the verdict.
 fn what_happens(doc: &DrainPreflight) -> String {
     if let Some(provided) = &doc.header.provided {
         let outcome = provided.outcome.unwrap_or(DrainOutcome::Finishes);
@@ -78,7 +78,7 @@ fn what_happens(doc: &DrainPreflight) -> String {
     let finishes =
         doc.drain.outcome == DrainOutcome::Finishes && doc.drain.certainty == Certainty::Certain;
     match lead(doc) {
-        // A drain that finishes is no reason for a bad verdict: the worst finding is.
+        // If the drain finishes, the worst finding is what explains the verdict.
         Some(lead) if finishes => {
             let cost = losses::cost(doc, lead).unwrap_or_else(|| sentence(&lead.message));
             format!("{start}, but {cost}")
@@ -106,7 +106,7 @@ fn outcome_in_words(nodes: &[String], outcome: DrainOutcome, certainty: Certaint
     format!("Draining {nodes} {}", if certainty == Certainty::Certain { certain } else { possible })
 }
 
-/// What comes before all else where a reboot stops the control plane.
+/// Returns the prefix of the "To do" text when a reboot would lose etcd quorum.
 fn before_a_reboot(doc: &DrainPreflight) -> String {
     let lost = doc.reboot.findings.iter().find(|finding| {
         finding.code == Code::EtcdQuorumLost
@@ -137,14 +137,14 @@ fn to_do(doc: &DrainPreflight) -> String {
     })
 }
 
-/// What the drain as it is does, apart from what the first line says.
+/// Returns the "Also" note: effects of the unchanged drain that the first line does not mention.
 fn what_else(doc: &DrainPreflight, way: Option<&Way>, first: &str) -> Option<Prose> {
-    // Where something was not read, the numbers are those of the worst case.
+    // If some data could not be read, the numbers are only a worst case.
     if doc.verdict == Verdict::Unknown || doc.drain.outcome == DrainOutcome::Unknown {
         return None;
     }
     let lead = lead(doc);
-    // It may be one of "and 48 more".
+    // The first line may cover the object without naming it, as part of "and 48 more".
     let in_first = |lead: &Finding| {
         says(first, &lead.object.name)
             || losses::cost(doc, lead).is_some_and(|cost| says(first, &cost))
@@ -176,7 +176,7 @@ fn what_else(doc: &DrainPreflight, way: Option<&Way>, first: &str) -> Option<Pro
     (!clauses.is_empty()).then(|| Prose::labelled("Also", sentences(&clauses)))
 }
 
-/// What a drain costs against which nothing speaks.
+/// Returns the side effects of a drain that has no finding against it.
 fn though_safe(doc: &DrainPreflight) -> impl Iterator<Item = String> {
     let waits = |finding: &&Finding| {
         matches!(
@@ -204,14 +204,16 @@ fn though_safe(doc: &DrainPreflight) -> impl Iterator<Item = String> {
     pending.into_iter().chain(alone).chain(few).chain(open)
 }
 
-/// A workload that lacks replicas already, and has half of them or less during the drain.
+/// Returns a workload that is already short of replicas and drops to half or fewer during the
+/// drain.
 fn below_quorum(doc: &DrainPreflight) -> Option<&WorkloadLoss> {
     doc.losses
         .iter()
         .find(|loss| loss.lowest > 0 && loss.before < loss.wanted && 2 * loss.lowest <= loss.wanted)
 }
 
-/// The uncordon would end the work of whoever cordoned the nodes.
+/// Warns about nodes that are already cordoned, because the final uncordon could disrupt someone
+/// else's maintenance.
 fn cordoned_before(doc: &DrainPreflight) -> Option<Prose> {
     let (names, is) = (words::nodes(&doc.cordoned), agreeing(doc.cordoned.len(), "is", "are"));
     let text = format!("{names} {is} cordoned already. If you did not do that, find out who did.");

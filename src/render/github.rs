@@ -1,7 +1,7 @@
-//! `-o github`: findings as annotations of a GitHub workflow, on the lines that they are about.
+//! Renders `-o github`: findings as GitHub Actions annotations.
 //!
-//! What a job prints as `::warning file=…,line=…::text` GitHub shows beside that line of a pull
-//! request.
+//! When a job prints `::warning file=…,line=…::text`, GitHub shows the text beside that line of the
+//! pull request.
 
 use std::io::{self, Write};
 
@@ -9,10 +9,10 @@ use crate::document::finding::Severity;
 use crate::render::page::{Block, Item, Page};
 use crate::text::harmless;
 
-/// Writes an annotation for each finding that is worse than `info`.
+/// Writes an annotation for each unaccepted finding that is more severe than `info`.
 ///
 /// # Errors
-/// What writing fails with.
+/// Fails if writing to `out` fails.
 pub fn write(page: &Page, out: &mut dyn Write) -> io::Result<()> {
     for block in page.sections.iter().flat_map(|section| &section.blocks) {
         if let Block::Findings(items) = block {
@@ -33,7 +33,7 @@ fn annotation(item: &Item, out: &mut dyn Write) -> io::Result<()> {
     }
     let remedy = &item.remedy;
     let setting = remedy.values_key.as_ref().map(|key| format!("In your Helm values: {key}"));
-    // The place is told by the annotation itself.
+    // An annotation with a location does not need to repeat the subject.
     let said = match &item.location {
         Some(_) => item.sentence.clone(),
         None => format!("{}: {}", item.subject, item.sentence),
@@ -54,13 +54,13 @@ fn annotation(item: &Item, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "title={}::{}", item.code.as_str(), lines.join("%0A"))
 }
 
-/// Text that ends neither the annotation nor its line (`actions/toolkit`,
+/// Escapes text so that it cannot end the annotation or its line (`actions/toolkit`,
 /// `packages/core/src/command.ts`).
 fn data(text: &str) -> String {
     harmless(text, false).replace('%', "%25")
 }
 
-/// The same within a property.
+/// Escapes a property value, in which `:` and `,` are also delimiters.
 fn property(text: &str) -> String {
     data(text).replace(':', "%3A").replace(',', "%2C")
 }

@@ -1,5 +1,5 @@
-//! `-o html`: a page as one file without scripts, light and dark as the browser is, which prints
-//! well.
+//! Renders `-o html`: a single printable file without scripts, which follows the browser's light or
+//! dark theme.
 
 use std::io::{self, Write};
 
@@ -11,13 +11,13 @@ use crate::render::terminal::{headline_tint, severity_tint};
 use crate::text::manual::{Part, parts};
 use crate::text::{harmless, shell};
 
-/// How it looks; there is nothing else that a browser would load.
+/// The stylesheet. It is inlined, so the page loads no external resources.
 const CSS: &str = include_str!("page.css");
 
-/// Writes the page.
+/// Writes the page as an HTML document.
 ///
 /// # Errors
-/// What writing fails with.
+/// Fails if writing to `out` fails.
 pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let mut html = Html { style, out };
     let title = html.text(&page.title);
@@ -68,7 +68,7 @@ impl Html<'_> {
         }
     }
 
-    /// A bar for each node: how full it is now, and below how full afterwards.
+    /// Draws two bars per node: its requested resources before and after the drain.
     fn loads(&mut self, loads: &[NodeLoad]) -> io::Result<()> {
         let resource = loads.first().map_or("", |load| load.resource);
         writeln!(
@@ -107,7 +107,7 @@ impl Html<'_> {
         Ok(())
     }
 
-    /// Text with what stands between backticks as code.
+    /// Escapes text, and turns backtick spans into `<code>` elements.
     fn spans(&self, text: &str) -> String {
         let spans = text.split('`').enumerate().map(|(index, span)| match index % 2 {
             0 => self.text(span),
@@ -209,7 +209,7 @@ impl Html<'_> {
         writeln!(self.out, "</div>")
     }
 
-    /// A table; where the window is narrow, each row becomes a block with the headers before its
+    /// Writes a table. In a narrow window, the stylesheet shows each row as a block of labelled
     /// fields.
     fn table(&mut self, table: &Table) -> io::Result<()> {
         writeln!(self.out, "<table>")?;
@@ -256,12 +256,12 @@ const fn class(tint: Tint) -> &'static str {
     }
 }
 
-/// Escaped text that may be broken between the parts of its names.
+/// Adds line break opportunities at the separators in names. `text` must already be escaped.
 fn breakable(text: &str) -> String {
     text.replace('/', "/<wbr>").replace('.', ".<wbr>").replace('_', "_<wbr>")
 }
 
-/// Text that a browser shows as it is, in an element or in a quoted attribute.
+/// Escapes text for use in an element or a quoted attribute.
 fn escaped(text: &str, ascii: bool) -> String {
     let text = harmless(text, ascii);
     let mut shown = String::with_capacity(text.len() + 16);
@@ -291,7 +291,7 @@ mod tests {
         String::from_utf8(out).unwrap()
     }
 
-    /// The page without its style.
+    /// Returns the HTML from `<body>` on, which excludes the stylesheet.
     fn body(text: &str) -> &str {
         &text[text.find("<body>").unwrap()..]
     }

@@ -29,13 +29,12 @@ impl view::Rows for Leases {
         page.section("", notes(doc));
     }
 
-    /// The leases.
     fn names(&self) -> Vec<String> {
         self.leases.iter().map(|lease| format!("lease/{}", lease.name)).collect()
     }
 }
 
-/// What the table does not have.
+/// Lists the components that have leader election turned off, which the table omits.
 fn notes(doc: &LeaseStatus) -> Option<Block> {
     let all = some_of(&doc.without_election, doc.without_election.len());
     (!doc.without_election.is_empty())

@@ -1,4 +1,4 @@
-//! Workloads that lose pods: one entry for each cause, however many there are.
+//! Groups the findings about workloads that lose pods into one entry per cause.
 
 use std::collections::BTreeMap;
 
@@ -10,11 +10,11 @@ use crate::document::preflight::{DrainPreflight, Span, WorkloadLoss};
 use crate::document::words::{self, counted, some_in_words};
 use crate::render::page::Item;
 
-/// Codes whose findings are told together.
+/// Codes whose findings are grouped.
 pub const TOGETHER: [Code; 3] =
     [Code::ReplacementPending, Code::GpuCapacityShort, Code::SingleReplica];
 
-/// What helps workloads whose only pods go, as far as they can be helped.
+/// Returns the advice for a group of workloads whose only pods are evicted.
 pub fn help(doc: &DrainPreflight, finding: &Finding) -> &'static str {
     let mut group = doc.findings.iter().filter(|other| alike(doc, finding, other));
     match comes_back(doc, finding) {
@@ -29,27 +29,28 @@ pub fn help(doc: &DrainPreflight, finding: &Finding) -> &'static str {
     }
 }
 
-/// Whether a workload whose only pods go has some again at the end of the drain, on every path.
+/// Returns whether a workload whose only pods are evicted has pods again at the end of the drain,
+/// in every simulated outcome.
 fn comes_back(doc: &DrainPreflight, finding: &Finding) -> bool {
-    // Of an owner that is not known, only the last pod behind a Service may be concerned.
+    // With an unknown owner, the finding may concern only the last pod behind a Service.
     let gone = |loss: &WorkloadLoss| loss.after.least == 0 || loss.lowest > 0;
     !doc.losses.iter().any(|loss| gone(loss) && loss.is(finding))
 }
 
-/// Workloads that a line names before it counts.
+/// Maximum number of workloads that a line names. The rest are counted.
 const NAMED: usize = 4;
 
-/// Whether a finding is one of several that are told together.
+/// Returns whether a finding belongs to a group of two or more.
 pub fn together(doc: &DrainPreflight, finding: &Finding) -> bool {
     let told_like = |other: &&Finding| other.object.kind != "Node" && alike(doc, finding, other);
-    // Of a node's models one finding tells already.
+    // A single finding already covers all models on a node.
     TOGETHER.contains(&finding.code)
         && finding.object.kind != "Node"
         && finding.counts()
         && doc.findings.iter().filter(told_like).nth(1).is_some()
 }
 
-/// Whether another entry tells of the finding's workload, as a part of the same cause.
+/// Returns whether another entry already covers this finding.
 pub fn told(doc: &DrainPreflight, finding: &Finding) -> bool {
     let minor = finding.severity == Severity::Info && TOGETHER.contains(&finding.code);
     let worse = |other: &Finding| {
@@ -58,7 +59,7 @@ pub fn told(doc: &DrainPreflight, finding: &Finding) -> bool {
     together(doc, finding) || minor && doc.findings.iter().any(worse)
 }
 
-/// The entries for those that are, worst first.
+/// Builds one entry per group of findings, worst first.
 pub fn items(doc: &DrainPreflight) -> Vec<Item> {
     let mut groups: Vec<Vec<&Finding>> = Vec::new();
     for finding in doc.findings.iter().filter(|finding| together(doc, finding)) {
@@ -70,7 +71,7 @@ pub fn items(doc: &DrainPreflight) -> Vec<Item> {
     groups.iter().map(|group| item(doc, group)).collect()
 }
 
-/// Whether two findings are told as one cause.
+/// Returns whether two findings belong to the same group.
 fn alike(doc: &DrainPreflight, one: &Finding, other: &Finding) -> bool {
     let same =
         (one.code, one.severity, one.accepted) == (other.code, other.severity, other.accepted);
@@ -105,7 +106,8 @@ fn item(doc: &DrainPreflight, group: &[&Finding]) -> Item {
     item
 }
 
-/// `1 to 4 pods stay Pending`; nothing where none does.
+/// Summarizes the Pending pods, such as `1 to 4 pods stay Pending`. Returns `None` if there are
+/// none.
 pub fn pending(doc: &DrainPreflight) -> Option<String> {
     Some(match doc.after.pending_pods {
         Span { most: 0, .. } => return None,
@@ -116,7 +118,8 @@ pub fn pending(doc: &DrainPreflight) -> Option<String> {
     })
 }
 
-/// The workloads by namespace: `cache-44 4 of 5, queue-57 (team-00), web-43 (team-02, possible)`.
+/// Lists workloads by namespace, such as
+/// `cache-44 4 of 5, queue-57 (team-00), web-43 (team-02, possible)`.
 fn names(losses: &[&WorkloadLoss]) -> String {
     let mut groups: BTreeMap<(bool, &str), Vec<String>> = BTreeMap::new();
     for loss in losses.iter().take(NAMED) {
@@ -138,7 +141,7 @@ fn names(losses: &[&WorkloadLoss]) -> String {
     text
 }
 
-/// The workloads that the first line is about.
+/// Returns the workloads that the first line describes.
 pub fn of_first_line<'a>(doc: &'a DrainPreflight, worst: &Finding) -> Vec<&'a WorkloadLoss> {
     let group = together(doc, worst);
     let told =
@@ -146,8 +149,8 @@ pub fn of_first_line<'a>(doc: &'a DrainPreflight, worst: &Finding) -> Vec<&'a Wo
     doc.losses.iter().filter(|loss| told.clone().any(|finding| loss.is(finding))).collect()
 }
 
-/// What the drain costs, after `Draining x finishes, but `; nothing where a single finding says it
-/// better.
+/// Describes a group's impact, to follow "Draining x finishes, but". Returns `None` if the
+/// finding's own message should be used.
 pub fn cost(doc: &DrainPreflight, worst: &Finding) -> Option<String> {
     if worst.code == Code::ReplacementReturns {
         return returning(doc, worst);
@@ -181,7 +184,7 @@ pub fn cost(doc: &DrainPreflight, worst: &Finding) -> Option<String> {
     (!clauses.is_empty()).then(|| words::sentences(&clauses))
 }
 
-/// Several workloads whose replacements may start on the drained node.
+/// Describes the workloads whose replacements may start on the drained node, if there are several.
 fn returning(doc: &DrainPreflight, worst: &Finding) -> Option<String> {
     let all = doc
         .findings

@@ -1,4 +1,4 @@
-//! `-o markdown`: a page to paste into a ticket, for renderers in the manner of GitHub's.
+//! Renders `-o markdown`: GitHub-flavored Markdown to paste into a ticket.
 
 use std::io::{self, Write};
 
@@ -6,10 +6,10 @@ use crate::render::page::{Block, Headline, Item, Page, Prose};
 use crate::render::table::Table;
 use crate::text::{harmless, shell};
 
-/// Writes the page, which begins with a heading of the second level.
+/// Writes the page, starting with a level-two heading.
 ///
 /// # Errors
-/// What writing fails with.
+/// Fails if writing to `out` fails.
 pub fn write(page: &Page, ascii: bool, out: &mut dyn Write) -> io::Result<()> {
     let mut markdown = Markdown { ascii, blocks: Vec::new() };
     markdown.block(format!("## {}", markdown.text(&page.title)));
@@ -23,7 +23,7 @@ pub fn write(page: &Page, ascii: bool, out: &mut dyn Write) -> io::Result<()> {
                 Block::Findings(items) => items.iter().for_each(|item| markdown.item(item)),
                 Block::Table(table) => markdown.table(table),
                 Block::Prose(prose) => markdown.prose(prose),
-                // Below the page's own heading.
+                // Demote the headings so that they nest under the page title.
                 Block::Manual(text) => markdown.block(text.replace("\n## ", "\n### ")),
                 Block::Task(text) => markdown.block(format!("- [ ] {}", markdown.text(text))),
                 Block::Loads(_) | Block::Ticket(_) => {}
@@ -39,7 +39,7 @@ pub fn write(page: &Page, ascii: bool, out: &mut dyn Write) -> io::Result<()> {
     let mut before: Option<&str> = None;
     for block in &markdown.blocks {
         match before {
-            // Items of a list stand together.
+            // Consecutive list items need no blank line between them.
             Some(before) if !(is_item(before) && is_item(block)) => writeln!(out)?,
             _ => {}
         }
@@ -86,8 +86,8 @@ impl Markdown {
         });
     }
 
-    /// A finding: an item of a list where it has only a title, else with paragraphs below its
-    /// title.
+    /// Adds a finding: a list item if it has only a title, otherwise a title followed by
+    /// paragraphs.
     fn item(&mut self, item: &Item) {
         let details = self.details(item);
         let title = format!(
@@ -136,7 +136,7 @@ impl Markdown {
         self.block(fenced(command, self.ascii));
     }
 
-    /// A table; what is said below its rows is a column of its own.
+    /// Adds a table. The notes below its rows go into an extra `DETAILS` column.
     fn table(&mut self, table: &Table) {
         let details = table.rows().iter().any(|row| !row.below.is_empty());
         let mut headers = table.headers().to_vec();
@@ -160,16 +160,16 @@ fn is_item(block: &str) -> bool {
     block.trim_start().starts_with("- ")
 }
 
-/// Text that a renderer shows as it is: no markup, no HTML, and nothing that a tracker makes a
-/// mention or a link of.
+/// Escapes text so that it renders literally: no markup, no HTML, and no mentions or automatic
+/// links in an issue tracker.
 fn escaped(text: &str, ascii: bool) -> String {
-    /// An invisible character between what would be read together; a backslash does not keep a
-    /// tracker from it.
+    /// A zero-width space, which breaks up mentions and links. Issue trackers still recognize them
+    /// after a backslash.
     const APART: &str = "&#8203;";
     let text = harmless(text, ascii);
     let text = text.trim();
     let mut shown = String::with_capacity(text.len() + 16);
-    // What a line may not begin with, or it is a list, a heading or a quote.
+    // A leading number followed by `.` or `)` would start an ordered list.
     let number = text.trim_start_matches(|character: char| character.is_ascii_digit());
     let listed = number.len() < text.len() && number.starts_with(['.', ')']);
     let marker = text.len() - number.len();
@@ -204,7 +204,7 @@ fn escaped(text: &str, ascii: bool) -> String {
     shown
 }
 
-/// Whether a colon before the text would begin a picture, as in `:rocket:`.
+/// Returns whether a colon before `text` would start an emoji shortcode, as in `:rocket:`.
 fn begins_emoji(text: &str) -> bool {
     let name = text
         .bytes()
@@ -213,12 +213,12 @@ fn begins_emoji(text: &str) -> bool {
     name > 0 && text.as_bytes().get(name) == Some(&b':')
 }
 
-/// The longest run of backticks.
+/// Returns the length of the longest run of backticks.
 fn ticks(text: &str) -> usize {
     text.split(|character| character != '`').map(str::len).max().unwrap_or(0)
 }
 
-/// Text in a span of code.
+/// Formats text as an inline code span.
 fn code(text: &str, ascii: bool) -> String {
     let text = harmless(text, ascii);
     let fence = "`".repeat(ticks(&text) + 1);
@@ -226,7 +226,7 @@ fn code(text: &str, ascii: bool) -> String {
     format!("{fence}{blank}{text}{blank}{fence}")
 }
 
-/// A command in a block of code.
+/// Formats a command as a fenced code block.
 fn fenced(command: &str, ascii: bool) -> String {
     let command = shell::shown(command, ascii);
     let fence = "`".repeat(ticks(&command).max(2) + 1);
@@ -274,7 +274,7 @@ mod tests {
         ] {
             assert_eq!(escaped(text, false), expected);
         }
-        // Each character is looked at for itself.
+        // Escaping must take linear time.
         assert_eq!(escaped(&"w".repeat(1_000_000), false).len(), 1_000_000);
     }
 

@@ -1,5 +1,14 @@
-//! What a person or a program reads: findings, verdicts, the documents, and one renderer per
-//! format.
+//! Turns the result types in `document` into output for people and programs.
+//!
+//! Rendering has two stages. First, each result type implements `page::Report`, which builds a
+//! format-independent `Page` of headlines, tables, findings and commands. These implementations are
+//! in modules named after the result, such as `preflight`, `drain_plan` and `stuck`. `view` is the
+//! shared implementation for the status commands, and `first_lines`, `evictions`, `losses`,
+//! `models`, `next_node` and `ways` build parts of the preflight page.
+//!
+//! Second, one module per format lays the page out: `terminal`, `markdown`, `html`, `github` and
+//! `brief`. Text from the cluster is untrusted, so each of them escapes it. `yaml`, `names`,
+//! `prometheus` and `plan_script` work from the result instead of the page.
 
 pub mod accelerators;
 pub mod accepted;

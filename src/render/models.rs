@@ -1,11 +1,11 @@
-//! Models that GPUStack serves from the drained nodes.
+//! Renders the models that GPUStack serves from the drained nodes.
 
 use crate::document::models::{ModelFate, MovingStep, ServedModel};
 use crate::render::page::{Block, Prose};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 
-/// The table of the models, and how they move without an interruption.
+/// Builds the model table. With `wide`, adds the steps that move the models without interruption.
 pub fn blocks(models: &[ServedModel], moving: &[MovingStep], wide: bool) -> Vec<Block> {
     let mut table = Table::new(&["MODEL", "NODE", "OTHER REPLICAS", "DRAIN"], 3);
     for row in models {

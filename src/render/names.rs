@@ -1,16 +1,16 @@
-//! `-o name`.
+//! Renders `-o name`.
 
 use std::io::{self, Write};
 
 use crate::text::stands;
 
-/// Writes the names, a line each.
+/// Writes one name per line.
 ///
-/// What no name in Kubernetes holds but a file may, such as a space or a quote, is escaped: `xargs`
-/// and shells would take it for more than a part of a name.
+/// Escapes characters such as spaces and quotes, which `xargs` and shells would interpret.
+/// Kubernetes names cannot contain them, but names in an input file can.
 ///
 /// # Errors
-/// What writing fails with.
+/// Fails if writing to `out` fails.
 pub fn write(names: &[String], out: &mut dyn Write) -> io::Result<()> {
     for name in names {
         let mut line = String::with_capacity(name.len() + 1);

@@ -1,11 +1,11 @@
-//! When the next node may be drained, by what this drain leaves behind.
+//! Explains when the next node can be drained, based on the state after this drain.
 
 use crate::document::codes::Code;
 use crate::document::preflight::{DrainPreflight, ReplacementOutcome};
 use crate::document::words::{self, sentence};
 use crate::render::page::{Block, Prose};
 
-/// What the drain leaves behind.
+/// Describes the state after the drain: Pending pods, exhausted PDBs, and what to wait for.
 pub fn blocks(doc: &DrainPreflight) -> Vec<Block> {
     let after = &doc.after;
     let list = |items: &[String]| match items {
@@ -24,7 +24,7 @@ pub fn blocks(doc: &DrainPreflight) -> Vec<Block> {
     blocks.map(Block::from).to_vec()
 }
 
-/// When to check the next node, after a drain that finishes.
+/// Returns the "Next node" note for a drain that finishes.
 pub fn line(doc: &DrainPreflight) -> Option<Prose> {
     let nodes = words::nodes(&doc.nodes);
     let when = match (whole_again(doc), condition(doc)) {
@@ -36,14 +36,14 @@ pub fn line(doc: &DrainPreflight) -> Option<Prose> {
     Some(Prose::labelled("Next node", format!("run its preflight {when}.")))
 }
 
-/// That a workload is whole again which no uncordon makes whole.
+/// Returns the readiness to wait for if a workload does not recover even after the uncordon.
 fn whole_again(doc: &DrainPreflight) -> Option<String> {
     let loss =
         doc.losses.iter().find(|loss| loss.after_uncordon.most < loss.before.min(loss.wanted))?;
     Some(format!("{} is {}/{} Ready", loss.name, loss.before.min(loss.wanted), loss.wanted))
 }
 
-/// What has to hold before the next node is drained, by this drain.
+/// Returns the condition that must hold before the next node is drained.
 fn condition(doc: &DrainPreflight) -> Option<String> {
     let short: Vec<String> = doc
         .losses
@@ -68,7 +68,7 @@ fn condition(doc: &DrainPreflight) -> Option<String> {
     })
 }
 
-/// When the next node may follow, where nothing speaks against it.
+/// Returns what to wait for if the next node does not have to wait for the uncordon.
 fn soon(doc: &DrainPreflight) -> Option<String> {
     let mut reboot = doc.reboot.findings.iter();
     let member = reboot.any(|finding| finding.code == Code::EtcdQuorumAtEdge);

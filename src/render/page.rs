@@ -1,8 +1,8 @@
-//! What a person reads, whatever the form: a page of sections, which a document writes and a
-//! renderer lays out.
+//! The format-independent model of human-readable output: a page of sections.
 //!
-//! A document implements [`Report`]; its page holds plain, untrusted text, and every renderer makes
-//! it harmless in its own way. Nothing here knows a width, a colour or a markup.
+//! A document implements [`Report`] to build its page, and a renderer lays it out. A page holds
+//! plain, untrusted text, which each renderer escapes for its own format. This module does not deal
+//! with widths, colors or markup.
 
 use std::collections::BTreeSet;
 
@@ -19,86 +19,85 @@ use crate::render::accepted;
 use crate::render::prometheus::Metric;
 use crate::render::table::Table;
 
-/// Findings of one code and severity that are shown in full; the others are only named.
+/// Maximum number of findings with the same code and severity that are shown in full.
 const IN_FULL: usize = 3;
 
-/// The label of what to do.
+/// Label of the recommended action.
 pub const TO_DO: &str = "To do";
 
-/// The label of what comes of doing it.
+/// Label of the recommended action's outcome.
 pub const RESULT: &str = "Result";
 
-/// A document in the forms that people and scripts read.
+/// A command's result that can be rendered in the supported output formats.
 pub trait Report: Serialize {
-    /// The page; `wide` shows every column, row, finding and fact.
+    /// Builds the page. `wide` includes every column, row, finding and piece of evidence.
     fn page(&self, wide: bool) -> Page;
 
-    /// What `-o name` prints, a line each: `kind/name`, to be passed to kubectl.
+    /// Returns the lines for `-o name`, usually `kind/name` references to pass to kubectl.
     fn names(&self) -> Vec<String>;
 
-    /// What `-o sh` prints, if there is something to carry out.
+    /// Returns the script for `-o sh`, if the result has commands to run.
     fn script(&self) -> Option<String> {
         None
     }
 
-    /// What `-o prometheus` prints, if there is something to watch.
+    /// Returns the metrics for `-o prometheus`, if the result supports that format.
     fn metrics(&self) -> Option<Vec<Metric>> {
         None
     }
 
-    /// Its findings, if it is of a kind that has any.
+    /// Returns the findings, or `None` if this type of result has none.
     fn findings(&self) -> Option<&[Finding]> {
         None
     }
 }
 
-/// A page.
+/// A command's human-readable output, before layout.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Page {
-    /// What it is about, such as `Drain of cp-1`.
+    /// The title, such as `Drain of cp-1`.
     pub title: String,
-    /// Its sections, none of them empty.
+    /// The sections, none of which is empty.
     pub sections: Vec<Section>,
 }
 
-/// Blocks that belong together.
+/// A group of related blocks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Section {
-    /// Heading, in forms that have headings; empty for none.
+    /// The heading, for formats that show headings. May be empty.
     pub heading: &'static str,
     pub blocks: Vec<Block>,
 }
 
-/// Part of a section.
+/// An element of a section.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Block {
-    /// The answer.
+    /// The verdict and its summary.
     Headline(Headline),
-    /// Findings, in the order in which they are shown.
+    /// Findings in display order.
     Findings(Vec<Item>),
-    /// A table.
     Table(Table),
-    /// Running text.
+    /// A paragraph.
     Prose(Prose),
-    /// Something to tick, where that can be written down.
+    /// A checklist item, in formats that support checkboxes.
     Task(String),
-    /// Blocks of a ticket alone.
+    /// Blocks that are meant for tickets and are omitted in the terminal.
     Ticket(Vec<Block>),
-    /// How full nodes are before and after, where pictures can be shown.
+    /// Node utilization before and after the drain, in formats that can draw charts.
     Loads(Vec<NodeLoad>),
-    /// A command to paste.
+    /// A shell command that the user can paste.
     Command {
-        /// What it is, such as `Predicted for`; may be empty.
+        /// A label such as `Predicted for`. May be empty.
         label: String,
         /// The command line, quoted for a shell.
         command: String,
     },
-    /// Markdown that this tool ships, of the parts that [`crate::text::manual`] knows.
+    /// Built-in Markdown, limited to the syntax that [`crate::text::manual`] parses.
     Manual(&'static str),
 }
 
 impl Block {
-    /// The block, or those of a ticket.
+    /// Returns the contents of a `Ticket`, or the block itself for any other variant.
     pub fn parts(&self) -> &[Self] {
         match self {
             Self::Ticket(blocks) => blocks,
@@ -107,65 +106,65 @@ impl Block {
     }
 }
 
-/// The answer: a verdict, its reason, and what to do.
+/// The summary at the top of a page: the verdict, its reason, and what to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Headline {
     pub verdict: Verdict,
-    /// Whether the verdict leaves out findings that the caller accepted.
+    /// Whether accepted findings were excluded from the verdict.
     pub accepted: bool,
-    /// Its reason, in one sentence.
+    /// The reason for the verdict, in one sentence.
     pub text: String,
-    /// What follows right below, such as what to do.
+    /// Lines shown directly below the reason, such as "To do".
     pub notes: Vec<Prose>,
 }
 
 impl Headline {
-    /// The word with which the answer begins.
+    /// Returns the uppercase verdict label that starts the headline.
     pub fn word(&self) -> String {
         accepted::word(self.verdict, self.accepted).to_uppercase()
     }
 }
 
-/// Running text, with or without a label.
+/// A paragraph with an optional label.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Prose {
-    /// How far it is indented, in steps.
+    /// The indentation level.
     pub depth: usize,
-    /// What it says something about, without a colon; may be empty.
+    /// The label, without its colon. May be empty.
     pub label: String,
     pub text: String,
 }
 
-/// A finding, or what is said about several alike.
+/// The displayed form of a finding, or of a group of similar findings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Item {
     pub severity: Severity,
-    /// Whether it is out of the verdict.
+    /// Whether the finding was accepted, and so is excluded from the verdict.
     pub accepted: bool,
     pub code: Code,
-    /// What it is about.
+    /// The title, which usually names the affected object.
     pub subject: String,
-    /// The place in a file that it is about.
+    /// The position in an input file that the finding refers to.
     pub location: Option<Location>,
-    /// What happens; empty where it is said already.
+    /// The message to display. Empty if the page already shows it elsewhere.
     pub message: String,
-    /// What happens, wherever else it is said.
+    /// The finding's message, even if the page already shows it elsewhere.
     pub sentence: String,
-    /// What to do.
+    /// The recommended fix.
     pub remedy: Remedy,
-    /// Commands for it, where there are several.
+    /// The commands of the fix, if it needs several.
     pub commands: Vec<String>,
     pub why: String,
-    /// Facts that show it, each on its own.
+    /// The evidence, one statement per entry.
     pub facts: Vec<String>,
-    /// What the code means; said once for each code.
+    /// The description of the code. Set only on the first item with that code.
     pub meaning: Option<&'static str>,
-    /// The command that explains the code; said once for each code.
+    /// The `explain` command for the code. Set only on the first item with that code.
     pub explain: Option<String>,
 }
 
 impl Item {
-    /// An entry about a finding of which only the title is said.
+    /// Creates an item that shows only a title.
     pub fn about(finding: &Finding, subject: String) -> Self {
         Self {
             severity: finding.severity,
@@ -184,7 +183,7 @@ impl Item {
         }
     }
 
-    /// Whether there is nothing but its title.
+    /// Returns whether the item has nothing to show but its title.
     pub fn is_brief(&self) -> bool {
         let said = [&self.message, &self.why, &self.remedy.text];
         said.iter().all(|text| text.is_empty())
@@ -196,17 +195,17 @@ impl Item {
 }
 
 impl Prose {
-    /// Text behind a label.
+    /// Creates a paragraph with a label.
     pub fn labelled(label: impl Into<String>, text: impl Into<String>) -> Self {
         Self { depth: 0, label: label.into(), text: text.into() }
     }
 
-    /// Text alone.
+    /// Creates a paragraph without a label.
     pub fn text(text: impl Into<String>) -> Self {
         Self::labelled("", text)
     }
 
-    /// The same, indented by some steps.
+    /// Indents the paragraph by `steps` more levels.
     pub fn deeper(self, steps: usize) -> Self {
         Self { depth: self.depth + steps, ..self }
     }
@@ -231,12 +230,12 @@ impl From<Headline> for Block {
 }
 
 impl Page {
-    /// A page without sections.
+    /// Creates an empty page.
     pub fn new(title: impl Into<String>) -> Self {
         Self { title: title.into(), sections: Vec::new() }
     }
 
-    /// The answer, where the page has one.
+    /// Returns the headline, if the page has one.
     pub fn headline(&self) -> Option<&Headline> {
         let mut blocks = self.sections.iter().flat_map(|section| &section.blocks);
         blocks.find_map(|block| match block {
@@ -245,7 +244,7 @@ impl Page {
         })
     }
 
-    /// Adds a section, without empty tables and columns; none where nothing is left.
+    /// Adds a section after dropping empty tables and columns. Adds nothing if no block remains.
     pub fn section(&mut self, heading: &'static str, blocks: impl IntoIterator<Item = Block>) {
         let mut blocks: Vec<Block> = blocks.into_iter().collect();
         blocks.retain_mut(|block| match block {
@@ -262,8 +261,8 @@ impl Page {
         }
     }
 
-    /// The sections with their headings, where a section has one and does not go on with that of
-    /// the section before.
+    /// Returns each section with the heading to print, which is `None` if it is empty or repeats
+    /// the previous section's.
     pub fn headed(&self) -> impl Iterator<Item = (&Section, Option<&'static str>)> {
         let before = std::iter::once("").chain(self.sections.iter().map(|section| section.heading));
         self.sections.iter().zip(before).map(|(section, before)| {
@@ -273,8 +272,8 @@ impl Page {
         })
     }
 
-    /// Adds the findings: those of one code and severity together, of many alike only the first in
-    /// full. What `said` says already is not repeated.
+    /// Adds the findings, grouped by code and severity. Shows only the first few of a large group
+    /// in full, and omits text that `said` already contains.
     pub fn findings<'a>(
         &mut self,
         findings: impl IntoIterator<Item = &'a Finding>,
@@ -284,14 +283,14 @@ impl Page {
         self.items(items(findings.into_iter().collect(), said, wide));
     }
 
-    /// Adds entries of findings.
+    /// Adds a "Findings" section, unless `items` is empty.
     pub fn items(&mut self, items: Vec<Item>) {
         if !items.is_empty() {
             self.section("Findings", [Block::Findings(items)]);
         }
     }
 
-    /// Moves the fix that the headline tells to do from its finding to right below the headline.
+    /// Moves the fix that the headline recommends from its finding to directly below the headline.
     pub fn fix_on_top(&mut self, remedy: &Remedy) {
         let blocks = self.sections.iter_mut().flat_map(|section| &mut section.blocks);
         for block in blocks {
@@ -312,7 +311,7 @@ impl Page {
         }
     }
 
-    /// Adds what was not assessed: what could change the verdict first.
+    /// Adds the "Not checked" sections, starting with the gaps that could change the verdict.
     pub fn not_assessed(&mut self, gaps: &[NotAssessed]) {
         let (matters, rest): (Vec<&NotAssessed>, Vec<&NotAssessed>) =
             gaps.iter().partition(|gap| gap.affects_verdict);
@@ -338,8 +337,8 @@ impl Page {
         }
     }
 
-    /// Adds in one line what the answer supposes of what was not read; what the user assumes stands
-    /// on top.
+    /// Adds the assumptions. The user's own go into the headline, and those about unread data into
+    /// a one-line section.
     pub fn assumed(&mut self, assumed: &[Assumed]) {
         let (given, unread): (Vec<&Assumed>, Vec<&Assumed>) =
             assumed.iter().partition(|assumed| assumed.given);
@@ -367,7 +366,7 @@ impl Page {
     }
 }
 
-/// Where an answer comes from, and of which time it is, in one line.
+/// Returns one line that says where the cluster state came from and when it was read.
 pub fn origin(header: &Header, wide: bool) -> Option<String> {
     let cluster = &header.cluster;
     if !wide {
@@ -400,14 +399,14 @@ pub fn origin(header: &Header, wide: bool) -> Option<String> {
     Some(facts.join(", "))
 }
 
-/// `14:02 UTC` of `2026-12-24T14:02:33Z`.
+/// Formats `2026-12-24T14:02:33Z` as `14:02 UTC`.
 fn time_of_day(time: &str) -> String {
     let clock = time.split_once('T').and_then(|(_, clock)| clock.get(..5));
     clock.map_or_else(|| time.to_owned(), |clock| format!("{clock} UTC"))
 }
 
-/// The entries of findings: those of one code and severity together, of many alike only the first
-/// in full.
+/// Builds the items for findings, grouped by code and severity. Only the first few of a large group
+/// are shown in full.
 pub fn items(findings: Vec<&Finding>, said: &str, wide: bool) -> Vec<Item> {
     let (accepted, open): (Vec<&Finding>, Vec<&Finding>) =
         findings.into_iter().partition(|finding| finding.accepted);
@@ -455,11 +454,11 @@ fn same_fix(one: &Remedy, other: &Remedy) -> bool {
     one == other || one.command.is_some() && one.command == other.command
 }
 
-/// What one fix helps against stands in one entry, that of the worst. Each reason stands once.
+/// Merges items that share a fix into the worst one, and removes repeated explanations.
 fn by_fix(all: Vec<Item>) -> Vec<Item> {
     let mut items: Vec<Item> = Vec::new();
     for mut item in all {
-        // Each place in a file has to be changed by itself.
+        // Findings with a file location stay separate, because each needs its own edit.
         let shares = !item.remedy.text.is_empty() && item.location.is_none();
         let same = |other: &&mut Item| {
             shares && other.accepted == item.accepted && same_fix(&other.remedy, &item.remedy)
@@ -504,7 +503,7 @@ fn item(finding: &Finding, said: &str, wide: bool) -> Item {
     item.why = sentence(&finding.consequence);
     item.facts = match wide {
         true => finding.evidence.clone(),
-        // The page ends with these.
+        // The "Not checked" section at the end of the page lists these.
         false if finding.code == Code::NotAssessed => Vec::new(),
         false => first_facts(&Vec::from_iter(
             finding
@@ -517,9 +516,9 @@ fn item(finding: &Finding, said: &str, wide: bool) -> Item {
     item
 }
 
-/// The first of the facts, and how many more there are.
+/// Truncates a list of facts, and ends it with the number omitted.
 fn first_facts(facts: &[String]) -> Vec<String> {
-    // Naming one more takes no more room than counting it.
+    // A single extra fact takes no more space than the line that would count it.
     if facts.len() <= NAMED {
         return facts.to_vec();
     }

@@ -12,7 +12,7 @@ use crate::render::table::{Cell, Table};
 use crate::render::view;
 
 impl Leadership {
-    /// Why no replica is marked; `None` where one is.
+    /// Returns why no replica is marked as the leader, or `None` if one is.
     const fn why_unmarked(self) -> Option<&'static str> {
         match self {
             Self::Held => None,
@@ -29,7 +29,6 @@ impl Leadership {
 impl view::Rows for Components {
     const TITLE: &str = "Placement";
 
-    /// What is good where nothing was found.
     fn good(doc: &Placement) -> String {
         let losses = || doc.components.iter().flat_map(|component| &component.loss_of_node);
         let alone: Vec<String> = doc
@@ -67,7 +66,6 @@ impl view::Rows for Components {
         page.section("DaemonSets", legend(doc, wide).into_iter().chain(daemon_sets(doc)));
     }
 
-    /// The workloads.
     fn names(&self) -> Vec<String> {
         self.components
             .iter()
@@ -76,8 +74,7 @@ impl view::Rows for Components {
     }
 }
 
-/// What a component is called: with its namespace where the components lie in several, so that
-/// names alone do not tell.
+/// Returns the function that names components. It adds the namespace if they span several.
 fn naming(doc: &Placement) -> fn(&ComponentPlacement) -> String {
     let mut namespaces = doc.components.iter().map(|component| component.namespace.as_str());
     let first = namespaces.next();
@@ -128,7 +125,7 @@ fn components(doc: &Placement) -> Table {
     table
 }
 
-/// The nodes of the replicas, such as `cp-1(2)* cp-2 cp-3(crash-loops)`; `*` where a leader is.
+/// Lists the replicas' nodes, such as `cp-1(2)* cp-2 cp-3(crash-loops)`. `*` marks a leader.
 fn places(component: &ComponentPlacement) -> String {
     let mut places: Vec<(String, bool, usize)> = Vec::new();
     let mut replicas: Vec<&Replica> = component.replicas.iter().collect();
@@ -139,7 +136,7 @@ fn places(component: &ComponentPlacement) -> String {
         if replica.state != ReplicaState::Ready {
             place = format!("{place}({})", replica.state.as_str());
         }
-        // On a node where nobody can tell who leads, the node is marked.
+        // If the leader's node is known but its pod is not, mark the node.
         let leads = !replica.leads.is_empty()
             || replica.node.as_ref().is_some_and(|node| {
                 let told =
@@ -161,7 +158,7 @@ fn places(component: &ComponentPlacement) -> String {
     written.collect::<Vec<_>>().join(" ")
 }
 
-/// The zones of the Ready replicas.
+/// Lists the zones that have a Ready replica.
 fn zones(component: &ComponentPlacement) -> String {
     let ready = component.replicas.iter().filter(|replica| replica.state == ReplicaState::Ready);
     let mut zones: Vec<&str> = ready.filter_map(|replica| replica.zone.as_deref()).collect();
@@ -170,7 +167,7 @@ fn zones(component: &ComponentPlacement) -> String {
     zones.join(" ")
 }
 
-/// What the loss of the node whose loss is worst would take.
+/// Describes the worst effect of losing any one node.
 fn if_lost(component: &ComponentPlacement) -> (String, Option<Tint>) {
     if component.desired == Some(0) {
         return ("switched off".to_owned(), Some(Tint::Faint));
@@ -217,7 +214,8 @@ fn if_lost(component: &ComponentPlacement) -> (String, Option<Tint>) {
     (text, (alone.is_some() || lasts).then_some(Tint::Risk))
 }
 
-/// Who leads after the loss of a leader's node, and whether that may be nobody.
+/// Describes the failover after the leader's node is lost. The flag is set if no replica may take
+/// over.
 fn change_of_leader(component: &ComponentPlacement) -> (String, bool) {
     let mut held = component
         .elections
@@ -238,7 +236,7 @@ fn change_of_leader(component: &ComponentPlacement) -> (String, bool) {
     }
 }
 
-/// What kinds of callers are meant, such as `webhook and API`.
+/// Names the kinds of services that lose their endpoints, such as `webhook and API`.
 fn kinds(unserved: &[String]) -> String {
     let has = |prefix: &str| unserved.iter().any(|name| name.starts_with(prefix));
     let words: Vec<&str> =
@@ -343,7 +341,7 @@ fn losses(doc: &Placement) -> Table {
     table
 }
 
-/// The nodes that something is said of; all of them in `wide`.
+/// Builds the node table. Without `wide`, omits nodes that are Ready and not cordoned.
 fn nodes(doc: &Placement, wide: bool) -> Table {
     let mut table = Table::new(&["NODE", "STATE", "HOLDS", "ZONE", "TAINTS"], 2);
     for node in &doc.nodes {
@@ -372,7 +370,7 @@ fn nodes(doc: &Placement, wide: bool) -> Table {
     table
 }
 
-/// What the marks in the table mean.
+/// Explains the `*` marker in the component table.
 fn legend(doc: &Placement, wide: bool) -> Vec<Block> {
     if doc.components.is_empty() || wide {
         return Vec::new();
@@ -380,7 +378,7 @@ fn legend(doc: &Placement, wide: bool) -> Vec<Block> {
     let leads = doc.components.iter().any(|component| !component.leader_nodes.is_empty());
     let mut blocks = Vec::from_iter(leads.then(|| Prose::text("* holds the lease.").into()));
     let name = naming(doc);
-    // Why nobody is marked, and of whom.
+    // Group the components without a marked leader by reason.
     let mut unmarked: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for component in doc.components.iter().filter(|component| component.desired != Some(0)) {
         if component.elects == Some(false) {
@@ -401,7 +399,7 @@ fn legend(doc: &Placement, wide: bool) -> Vec<Block> {
     blocks
 }
 
-/// The DaemonSets in a sentence.
+/// Summarizes the DaemonSets' readiness in one sentence.
 fn daemon_sets(doc: &Placement) -> Option<Block> {
     let sets: Vec<String> = doc
         .daemon_sets

@@ -1,8 +1,8 @@
-//! `drain-plan -o sh`: a script that carries the plan out, and may be stopped and run again at any
-//! time.
+//! Renders `drain-plan -o sh`: a script that executes the plan, and can be stopped and resumed at
+//! any time.
 //!
-//! The plan is inside a function, which a shell reads whole before it begins: the script may come
-//! through a pipe, and nothing that it starts can take a part of it for its input.
+//! The steps are wrapped in a function, which the shell parses completely before running it. If the
+//! script is piped to the shell, its commands therefore cannot consume the rest of it from stdin.
 
 use std::hash::DefaultHasher;
 use std::hash::Hasher;
@@ -13,10 +13,10 @@ use crate::document::drain_plan::{DrainPlan, PlanStep};
 use crate::document::words::counted;
 use crate::text::shell::shell_quote;
 
-/// What does not depend on the plan.
+/// The part of the script that is the same for every plan.
 const FRAME: &str = include_str!("plan_script.sh");
 
-/// Writes the script.
+/// Builds the script for a plan.
 pub fn script(plan: &DrainPlan) -> String {
     let read_at = plan.header.observed_at.as_deref();
     let nodes: usize = plan.steps.iter().map(|step| step.nodes.len()).sum();
@@ -43,9 +43,9 @@ pub fn script(plan: &DrainPlan) -> String {
     lines.join("\n") + FRAME
 }
 
-/// What the notes of this plan are called: those of another plan are not taken for them.
+/// Returns a unique suffix for the plan's progress file, so that it never resumes another plan.
 fn name(read_at: Option<&str>, plans: &str) -> String {
-    // What `kubectl get` writes has no time. Then the time of the plan makes it one of its own.
+    // `kubectl get` output has no timestamp, so use the current time to keep the name unique.
     let time = read_at.map_or_else(|| Timestamp::now().to_string(), str::to_owned);
     let mut hasher = DefaultHasher::new();
     hasher.write(time.as_bytes());
@@ -54,8 +54,8 @@ fn name(read_at: Option<&str>, plans: &str) -> String {
     format!("{digits}-{:08x}", hasher.finish() >> 32)
 }
 
-/// Which cluster is meant: the same one from beginning to end, whatever the current context becomes
-/// meanwhile.
+/// Defines the kubectl wrappers. They stay on one cluster even if the current context changes while
+/// the script runs.
 fn cluster(plan: &DrainPlan) -> String {
     let mut text = String::new();
     let mut flags = plan.kubectl.get(1..).unwrap_or_default().to_vec();
@@ -78,7 +78,7 @@ fn cluster(plan: &DrainPlan) -> String {
     let kubectl = [&["kubectl".to_owned()], flags.as_slice()].concat().join(" ");
     let mut shown = shell_quote(&kubectl);
     if !live && !given {
-        // The plan is of files: the cluster is that of the context when the script begins.
+        // A plan made from files has no context, so pin the one that is current at startup.
         text.push_str(&format!(
             "CONTEXT=$({kubectl} config current-context 2> /dev/null || true)\n"
         ));
@@ -87,7 +87,7 @@ fn cluster(plan: &DrainPlan) -> String {
     }
     text.push_str(&format!("KUBECTL={shown} # as it is shown, to be pasted\n"));
     let flags: String = flags.iter().map(|flag| format!(" {flag}")).collect();
-    // A command that a signal must end takes the place of the shell that waits for it.
+    // With `EXEC` set, kubectl replaces its shell, so that a signal reaches it directly.
     text.push_str(&format!("kube() {{ ${{EXEC-}} kubectl{flags} \"$@\"; }}\n"));
     for (function, command) in
         [("preflight", "drain-preflight"), ("control_plane", "control-plane")]
@@ -108,7 +108,7 @@ fn drain_flags(plan: &DrainPlan) -> String {
     plan.flags.iter().map(|flag| shell_quote(flag)).collect::<Vec<_>>().join(" ")
 }
 
-/// The findings that were accepted, as flags.
+/// Returns an `--accept` flag for each accepted finding.
 fn accepted(plan: &DrainPlan) -> String {
     let accepted = crate::document::accepted::accepted(&plan.findings).map(|finding| {
         let object = &finding.object;
@@ -119,7 +119,8 @@ fn accepted(plan: &DrainPlan) -> String {
     accepted.map(|word| format!(" {word}")).collect()
 }
 
-/// What is drained, and the uids by which these nodes are told from those of another cluster.
+/// Defines the `drain` function, the node list, and the node UIDs that distinguish these nodes from
+/// those of another cluster.
 fn commands(plan: &DrainPlan) -> String {
     let nodes: Vec<&str> =
         plan.steps.iter().flat_map(|step| &step.nodes).map(String::as_str).collect();
@@ -133,7 +134,7 @@ fn commands(plan: &DrainPlan) -> String {
     )
 }
 
-/// The steps, in a function.
+/// Defines the `plan` function, which runs the steps.
 fn steps(plan: &DrainPlan) -> String {
     let kubectl = format!("{} ", plan.kubectl.join(" "));
     let mut text = "\nplan() {\n".to_owned();

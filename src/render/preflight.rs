@@ -1,4 +1,5 @@
-//! The page of a drain preflight: the verdict and its reason, then what to do, then the evidence.
+//! Renders the result of `drain-preflight`: the verdict and its reason, then what to do, then the
+//! evidence.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -17,21 +18,21 @@ use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::{evictions, first_lines, losses, models, next_node, terminal, ways};
 
-/// How much a page shows below its first lines and their commands, which it always has.
+/// Limits on what a page shows below the headline and its commands, which are always included.
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct Detail {
-    /// Findings with their reasons.
+    /// Number of findings shown with their explanation.
     in_full: usize,
-    /// Findings in all.
+    /// Total number of findings shown.
     findings: usize,
-    /// Rows of the table of pods; 0 leaves out all tables.
+    /// Number of rows in the pod table. 0 omits all tables.
     rows: usize,
 }
 
 const WIDE: Detail = Detail { in_full: usize::MAX, findings: usize::MAX, rows: usize::MAX };
 const LEAST: Detail = Detail { in_full: 0, findings: 0, rows: 0 };
 
-/// The first that fits on one screen is shown.
+/// Detail levels in decreasing order. The first one that fits on one screen is used.
 const LESS_AND_LESS: [Detail; 6] = [
     Detail { in_full: 3, findings: 8, rows: 10 },
     Detail { in_full: 1, findings: 5, rows: 10 },
@@ -50,7 +51,7 @@ impl Report for DrainPreflight {
         pages.find(terminal::fits_on_one_screen).unwrap_or_else(|| page(self, LEAST))
     }
 
-    /// The pods that go, in the order in which they go; without namespaces, as kubectl's `-o name`.
+    /// Returns the removed pods in eviction order. Like kubectl's `-o name`, omits namespaces.
     fn names(&self) -> Vec<String> {
         evictions::in_order(self)
             .into_iter()
@@ -81,7 +82,7 @@ fn page(doc: &DrainPreflight, detail: Detail) -> Page {
     page.section("Way out", ways::blocks(doc, wide));
     let fix = first_lines::to_fix(doc).map(|finding| &finding.remedy);
     if wide || detail.in_full > 0 && fix.is_none_or(|fix| fix.command.is_none()) {
-        // What a finding says stands there, with its own fix.
+        // Skip reasons that a finding already states, along with its own fix.
         let new =
             |reason: &&Hindrance| doc.findings.iter().all(|finding| finding.message != reason.why);
         page.section(
@@ -113,7 +114,7 @@ fn page(doc: &DrainPreflight, detail: Detail) -> Page {
         page.section("Afterwards", next_node::blocks(doc));
     }
     page.not_assessed(&doc.not_assessed);
-    // Nothing is created where no pod goes.
+    // If no pod is evicted, none is created, so assumptions about unread data do not matter.
     let idle = doc.gone().count() == 0 && doc.worst().is_none();
     let assumed = doc.header.assumed.iter().filter(|assumed| assumed.given || !idle);
     page.assumed(&assumed.cloned().collect::<Vec<_>>());
@@ -128,14 +129,14 @@ fn page(doc: &DrainPreflight, detail: Detail) -> Page {
     page
 }
 
-/// The findings, first that of the first line; and a line on those that are left out.
+/// Returns the findings to show, starting with the headline's, and a note about the omitted ones.
 fn entries(doc: &DrainPreflight, said: &str, detail: Detail) -> (Vec<Item>, Option<Prose>) {
     if detail == WIDE {
         return (page::items(doc.findings.iter().collect(), said, true), None);
     }
     let lead = first_lines::lead(doc);
     let mut others = Vec::from_iter(doc.findings.iter().filter(|finding| Some(*finding) != lead));
-    // The first of several alike stands for all, so it is the one with the worst loss.
+    // The first of several similar findings represents them all, so put the worst loss first.
     others.sort_by_key(|finding| {
         (Reverse(finding.severity), doc.losses.iter().position(|loss| loss.is(finding)))
     });
@@ -152,7 +153,7 @@ fn entries(doc: &DrainPreflight, said: &str, detail: Detail) -> (Vec<Item>, Opti
             item.message.clear();
         }
         item.facts.retain(|fact| !words::says(said, fact));
-        // A way out is the fix of all findings.
+        // A plan fixes all findings, so it replaces their individual remedies.
         if place >= detail.in_full || !doc.ways.is_empty() {
             (item.remedy, item.commands) = Default::default();
         }
@@ -165,7 +166,7 @@ fn entries(doc: &DrainPreflight, said: &str, detail: Detail) -> (Vec<Item>, Opti
     (items, (!rest.is_empty()).then(|| Prose::text(more)))
 }
 
-/// Whether a finding says something that no other part of the page does.
+/// Returns whether a finding adds information that is not elsewhere on the page.
 fn is_news(doc: &DrainPreflight, finding: &Finding, said: &str) -> bool {
     let worse = |other: &Finding| other.counts() && other.object == finding.object;
     match finding.code {
@@ -178,7 +179,7 @@ fn is_news(doc: &DrainPreflight, finding: &Finding, said: &str) -> bool {
     }
 }
 
-/// Node by node, where there are several.
+/// Builds the table of per-node outcomes for a drain of several nodes.
 fn nodes(doc: &DrainPreflight, wide: bool) -> Table {
     let mut table = Table::new(&["NODE", "OUTCOME", "WHY"], 2);
     let nodes = &doc.drain.per_node;
@@ -295,7 +296,8 @@ mod tests {
             for columns in (50..=240).step_by(7).chain([60, 100, 200]) {
                 for wide in [false, true] {
                     for line in shown(&doc, columns, wide).lines() {
-                        // One argument of a command may be longer: cut, it could not be pasted.
+                        // A single argument may exceed the width, because splitting it would break
+                        // pasting.
                         let alone = !line.trim().trim_end_matches(" \\").contains(' ')
                             && (columns < 60 || line.contains('\''));
                         assert!(alone || width(line) <= columns, "{name} at {columns}: {line}");

@@ -1,7 +1,8 @@
-//! `-o prometheus`: what alerts can ask, in Prometheus' text format.
+//! Renders `-o prometheus`: metrics for alerting, in the Prometheus text format.
 //!
-//! Of each node there is a series for its verdict, one for the drain's outcome, and one for each
-//! code that decides the verdict: never more than nodes times codes, however many pods there are.
+//! Each node has one series for its verdict, one for its drain outcome, and one for each code that
+//! decides the verdict. Cardinality is bounded by nodes times codes, regardless of the number of
+//! pods.
 
 use std::collections::BTreeMap;
 use std::io::{self, Write};
@@ -24,14 +25,14 @@ pub struct Metric {
     series: Vec<Series>,
 }
 
-/// Labels, and the value.
+/// One sample: its labels and its value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Series {
     labels: Vec<(&'static str, String)>,
     value: i64,
 }
 
-/// The drain of each node.
+/// Returns the metrics for `drain-preflight --each`.
 pub fn drains(doc: &DrainPreflights) -> Vec<Metric> {
     let rows = || doc.nodes.iter();
     let verdict = |node: &str| rows().find(|row| row.node == node).map(|row| row.verdict);
@@ -67,7 +68,7 @@ pub fn drains(doc: &DrainPreflights) -> Vec<Metric> {
     ]
 }
 
-/// The nodes that somebody drains now.
+/// Returns the metrics for `stuck`.
 pub fn held(doc: &StuckNodes) -> Vec<Metric> {
     let series = doc.nodes.iter().map(|node| {
         let (state, by) = (node.state.as_str(), node.by.unwrap_or_default());
@@ -84,7 +85,7 @@ pub fn held(doc: &StuckNodes) -> Vec<Metric> {
     ]
 }
 
-/// The install, or every workload.
+/// Returns the metrics for `verify`.
 pub fn verification(doc: &Verification) -> Vec<Metric> {
     let survives = doc
         .survives_any_node
@@ -111,7 +112,7 @@ pub fn verification(doc: &Verification) -> Vec<Metric> {
     ]
 }
 
-/// A series for each node and code among the findings that are as bad as the verdict.
+/// Returns one series per node and code, counting the findings that are as severe as the verdict.
 fn causes(findings: &[Finding], verdict: impl Fn(&Finding) -> Option<Verdict>) -> Vec<Series> {
     let mut series: BTreeMap<(Option<&str>, Code), Series> = BTreeMap::new();
     for finding in findings.iter().filter(|finding| !finding.accepted) {
@@ -136,7 +137,7 @@ fn causes(findings: &[Finding], verdict: impl Fn(&Finding) -> Option<Verdict>) -
     series.into_values().collect()
 }
 
-/// When the cluster was read, so that an alert can tell of old numbers.
+/// Returns the time at which the cluster was read, so that alerts can detect stale data.
 fn read_at(header: &Header) -> Metric {
     let time = header.observed_at.as_ref().and_then(|time| time.parse::<Timestamp>().ok());
     let series = time.map(|time| Series { labels: Vec::new(), value: time.as_second() });
@@ -151,11 +152,11 @@ fn one<const LABELS: usize>(labels: [(&'static str, &str); LABELS]) -> Series {
     Series { labels: labels.map(|(name, value)| (name, value.to_owned())).to_vec(), value: 1 }
 }
 
-/// Writes the metrics that have a series
-/// (`prometheus/docs`, `content/docs/instrumenting/exposition_formats.md`).
+/// Writes the metrics that have at least one series (`prometheus/docs`,
+/// `content/docs/instrumenting/exposition_formats.md`).
 ///
 /// # Errors
-/// What writing fails with.
+/// Fails if writing to `out` fails.
 pub fn write(metrics: &[Metric], out: &mut dyn Write) -> io::Result<()> {
     for Metric { name, help, series } in metrics.iter().filter(|metric| !metric.series.is_empty()) {
         writeln!(out, "# HELP {name} {help}\n# TYPE {name} gauge")?;
@@ -172,7 +173,7 @@ pub fn write(metrics: &[Metric], out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-/// The value of a label. What could end it or act on a terminal is escaped.
+/// Escapes a label value so that it cannot end the label or control a terminal.
 fn escaped(value: &str) -> String {
     harmless(value, false).replace('\\', "\\\\").replace('"', "\\\"")
 }

@@ -29,8 +29,8 @@ impl Report for DrainerRun {
         page.section("Afterwards", notes(self));
         let mut items = page::items(self.findings.iter().collect(), &said, wide);
         if (!self.ways.is_empty() || lost(self).is_some()) && !wide {
-            // What to do about each finding is done by the way out. A budget that guards replicas
-            // whose data is lost must not be changed.
+            // The plan replaces the findings' own remedies. If data would be lost, they are dropped
+            // too, because a PDB that protects those replicas must not be loosened.
             let others = items.iter_mut().filter(|item| item.code != Code::LocalData);
             others.for_each(|item| item.remedy = Remedy::default());
         }
@@ -47,7 +47,6 @@ impl Report for DrainerRun {
         page
     }
 
-    /// The nodes.
     fn names(&self) -> Vec<String> {
         self.nodes.iter().map(|node| format!("node/{node}")).collect()
     }
@@ -117,7 +116,8 @@ fn predicted_for(doc: &DrainerRun) -> String {
     format!("Predicted for {}{batch}. For your own drain, use --by kubectl.", doc.by.title)
 }
 
-/// The finding whose fix is the thing to do: lost data, else the one that the first line names.
+/// Returns the finding whose remedy becomes the "To do" text: data loss if any, otherwise the one
+/// that the first line names.
 fn to_fix(doc: &DrainerRun) -> Option<&Finding> {
     let named =
         doc.findings.iter().find(|finding| finding.counts() && finding.message == doc.drain.why);
@@ -125,7 +125,7 @@ fn to_fix(doc: &DrainerRun) -> Option<&Finding> {
     lost(doc).or(named.filter(|named| named.severity == worst.severity)).or(Some(worst))
 }
 
-/// That data is lost: no other advice may come first.
+/// Returns the finding about data loss, which takes priority over all other advice.
 fn lost(doc: &DrainerRun) -> Option<&Finding> {
     let mut findings = doc.findings.iter().filter(|finding| !finding.accepted);
     findings.find(|finding| finding.code == Code::LocalData && finding.severity == Severity::Unsafe)
@@ -141,7 +141,7 @@ fn ways(doc: &DrainerRun, wide: bool) -> Vec<Block> {
             blocks.extend(ways::listed(&way.after));
         }
     }
-    // What decides the answer is said above.
+    // Skip the reason that the headline already gives.
     let reasons =
         doc.no_way_out.iter().filter(|reason| !doc.drain.why.contains(&reason.to_string()));
     blocks.extend(ways::why_not(reasons, doc.ways.is_empty(), wide));
@@ -159,7 +159,7 @@ fn settings(doc: &DrainerRun) -> Vec<Block> {
     blocks
 }
 
-/// With more nodes only the first of those that stop the run are shown.
+/// Number of steps above which the table shows only the first ones that fail or force pods out.
 const MANY: usize = 10;
 
 fn steps(doc: &DrainerRun, wide: bool) -> Table {
@@ -242,7 +242,7 @@ fn notes(doc: &DrainerRun) -> Vec<Block> {
 }
 
 impl OtherDrainer {
-    /// A line for each, to stand below another answer.
+    /// Returns one note per other drainer, to show below another command's headline.
     pub fn notes(all: &[Self]) -> impl Iterator<Item = Prose> {
         all.iter().map(|other| Prose::text(format!("{}. More: --by {}", other.text, other.name)))
     }

@@ -16,7 +16,7 @@ use crate::render::ways::{self, command};
 use crate::text::shell::shell_quote;
 
 impl GivesUp {
-    /// In a line of the table.
+    /// Describes what the drainer does at its timeout and when, as a note in the table.
     fn told(&self, node: &HeldNode) -> String {
         let when = match self.seconds {
             Some(seconds) => format!("in {}", span(seconds)),
@@ -50,7 +50,7 @@ impl Report for StuckNodes {
         page
     }
 
-    /// The nodes, first those that are stuck.
+    /// Returns the nodes, stuck ones first.
     fn names(&self) -> Vec<String> {
         self.nodes.iter().map(|node| format!("node/{}", node.node)).collect()
     }
@@ -144,7 +144,7 @@ fn to_do(doc: &StuckNodes) -> Option<String> {
     Some(format!("drain {node} once more, or uncordon it: nothing holds its pods."))
 }
 
-/// With more nodes only those that need something are shown.
+/// Number of nodes above which the table shows only those that need attention.
 const MANY: usize = 10;
 
 fn nodes(doc: &StuckNodes, wide: bool) -> Vec<Block> {
@@ -160,7 +160,7 @@ fn nodes(doc: &StuckNodes, wide: bool) -> Vec<Block> {
         };
         let left = match node.left.iter().filter(|pod| pod.why.is_some()).count() {
             0 => node.left.len().to_string(),
-            // Whether they are is what is not known.
+            // It is not known whether these pods are stuck, so show only the total.
             _ if node.state == HeldState::Unknown => node.left.len().to_string(),
             stuck => format!("{}, {stuck} of them stuck", node.left.len()),
         };
@@ -171,7 +171,7 @@ fn nodes(doc: &StuckNodes, wide: bool) -> Vec<Block> {
             Cell::new(node.who.as_deref().unwrap_or("?")),
             Cell::new(if node.left.is_empty() { NONE } else { &left }),
         ];
-        // One line for all pods that stay for the same reason.
+        // Pods that remain for the same reason share one line.
         let mut reasons: Vec<(&str, Vec<String>)> = Vec::new();
         for pod in &node.left {
             let Some(why) = &pod.why else { continue };
@@ -196,7 +196,7 @@ fn nodes(doc: &StuckNodes, wide: bool) -> Vec<Block> {
     blocks
 }
 
-/// How long it has been held, or since when where the time of the reading is not known.
+/// Returns how long the node has been held, or the start time if the snapshot has no timestamp.
 fn since(node: &HeldNode) -> String {
     match (&node.since, node.seconds) {
         (_, Some(seconds)) => span(seconds),
@@ -233,7 +233,7 @@ fn way_out(node: &HeldNode, wide: bool) -> Vec<Block> {
     blocks
 }
 
-/// What helps where no way out is printed: one command for all forgotten nodes.
+/// Returns the remedies for nodes without a plan. All forgotten nodes share one command.
 fn fixes(doc: &StuckNodes) -> Vec<Block> {
     let helped = |finding: &&Finding| {
         let mut nodes = doc.nodes.iter().filter(|node| !node.ways.is_empty());

@@ -1,4 +1,4 @@
-//! How a terminal wants its output.
+//! Terminal output settings: color, width and character set.
 
 use anstream::{AutoStream, ColorChoice};
 use std::io::IsTerminal;
@@ -7,44 +7,44 @@ use owo_colors::OwoColorize;
 
 use crate::document::finding::Verdict;
 
-/// What rendering depends on besides the document.
+/// The options that control how a page is rendered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Style {
-    /// Whether to colour. Colour only repeats what words say.
+    /// Whether to use color. Color never carries information that the text lacks.
     pub color: bool,
-    /// Columns that a line may take; `usize::MAX` where nothing limits it.
+    /// Maximum line width in columns, or `usize::MAX` for no limit.
     pub width: usize,
     /// Whether to print ASCII only.
     pub ascii: bool,
-    /// Whether tables have a line of headers.
+    /// Whether tables have a header row.
     pub headers: bool,
 }
 
-/// A colour by its meaning.
+/// A semantic color.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tint {
-    /// All is well.
+    /// Healthy or safe.
     Good,
-    /// Something is lost or slowed.
+    /// Degraded or at risk.
     Risk,
-    /// Not known.
+    /// Could not be determined.
     Unknown,
-    /// It goes wrong.
+    /// Failing or unsafe.
     Bad,
-    /// Beside the point.
+    /// Secondary information.
     Faint,
 }
 
 impl Style {
-    /// Columns that prose may take: longer lines are hard to read.
+    /// Maximum width of prose, because longer lines are hard to read.
     pub const PROSE: usize = 120;
 
-    /// Below this nothing can be laid out.
+    /// Minimum width that the layout supports.
     const NARROWEST: usize = 40;
 
-    /// The style for standard output: colours as asked for (`Auto` looks at the terminal,
-    /// `NO_COLOR`, `CLICOLOR`, `CLICOLOR_FORCE` and `TERM`), the width from `COLUMNS` or the
-    /// terminal, no limit where there is neither.
+    /// Detects the style for stdout. `ColorChoice::Auto` checks the terminal, `NO_COLOR`,
+    /// `CLICOLOR`, `CLICOLOR_FORCE` and `TERM`. The width comes from `COLUMNS` or the terminal, and
+    /// is unlimited if there is neither.
     pub fn detect(color: ColorChoice, ascii: bool, headers: bool) -> Self {
         let stdout = std::io::stdout();
         let color = match color {
@@ -65,7 +65,7 @@ impl Style {
         Self { color, width: width.max(Self::NARROWEST), ascii, headers }
     }
 
-    /// The text in a colour, where colours are wanted.
+    /// Colors the text, if color is enabled.
     pub fn paint(&self, text: &str, tint: Option<Tint>) -> String {
         if !self.color {
             return text.to_owned();
@@ -82,7 +82,7 @@ impl Style {
 }
 
 impl Tint {
-    /// The colour of a verdict; no green above what the caller accepted.
+    /// Returns a verdict's color. A `safe` verdict with accepted findings is not green.
     pub const fn of(verdict: Verdict, accepted: bool) -> Self {
         match verdict {
             Verdict::Safe if !accepted => Self::Good,

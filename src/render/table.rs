@@ -1,55 +1,53 @@
-//! Tables that look at home beside kubectl's: upper-case headers, gaps of three spaces, no borders,
-//! `<none>`.
+//! Tables in kubectl's style: uppercase headers, three-space gaps, no borders, and `<none>` for
+//! empty cells.
 //!
-//! A row is never wrapped. Where the terminal is too narrow, columns go below the row from the
-//! right, as prose; names in the columns that stay are cut in the middle only when nothing else is
-//! left to give.
+//! Rows never wrap. If the terminal is too narrow, columns move below the row as prose, starting
+//! from the right. As a last resort, names in the remaining columns are truncated in the middle.
 
 use std::io::{self, Write};
 
 use crate::render::style::{Style, Tint};
 use crate::text::{cut_middle, harmless, width, wrap};
 
-/// What stands where there is nothing to name.
+/// Placeholder for an empty cell.
 pub const NONE: &str = "<none>";
 
 const GAP: usize = 3;
 const INDENT: usize = 3;
 
-/// A field of a row.
+/// A table cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
-    /// Text; never empty.
+    /// The text, which is never empty.
     pub text: String,
-    /// Colour.
     pub tint: Option<Tint>,
 }
 
 impl Cell {
-    /// A field with a text; an empty one shows [`NONE`].
+    /// Creates a cell. Empty text is shown as [`NONE`].
     pub fn new(text: impl Into<String>) -> Self {
         let text = text.into();
         Self { text: if text.is_empty() { NONE.to_owned() } else { text }, tint: None }
     }
 
-    /// The same in a colour.
+    /// Sets the cell's color.
     pub fn tinted(self, tint: Option<Tint>) -> Self {
         Self { tint, ..self }
     }
 }
 
-/// A row, with what is said below it.
+/// A table row and the notes below it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// A field for each header.
+    /// One cell per header.
     pub cells: Vec<Cell>,
-    /// Prose about the row.
+    /// Notes printed below the row.
     pub below: Vec<String>,
-    /// Whether the next row has the same below it, so that it can be said there for both.
+    /// Whether the next row has the same notes, so that they can be printed once for both.
     pub like_next: bool,
 }
 
-/// A table.
+/// A table that adapts its layout to the terminal width.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table {
     headers: Vec<&'static str>,
@@ -57,14 +55,14 @@ pub struct Table {
     rows: Vec<Row>,
 }
 
-/// How the columns are laid out for a width.
+/// The column layout for a given terminal width.
 struct Layout {
-    /// Widths of the columns that stand in the row.
+    /// Widths of the columns that stay in the row.
     widths: Vec<usize>,
 }
 
 impl Table {
-    /// A table with these headers, of which the first `fixed` never go below the row.
+    /// Creates an empty table. The first `fixed` columns never move below the row.
     pub fn new(headers: &[&'static str], fixed: usize) -> Self {
         Self {
             headers: headers.to_vec(),
@@ -73,12 +71,12 @@ impl Table {
         }
     }
 
-    /// Adds a row; each text of `below` is prose on a line of its own below it.
+    /// Adds a row. Each entry of `below` is printed on its own line under the row.
     pub fn push(&mut self, cells: Vec<Cell>, below: Vec<String>) {
         self.rows.push(Row { cells, below, like_next: false });
     }
 
-    /// Adds a row. What is said below several rows in turn stands below the last of them alone.
+    /// Adds a row. If consecutive rows have the same notes, they are printed only below the last.
     pub fn push_sharing(&mut self, cells: Vec<Cell>, below: Vec<String>) {
         if let Some(last) = self.rows.last_mut() {
             last.like_next = last.below == below;
@@ -86,7 +84,7 @@ impl Table {
         self.push(cells, below);
     }
 
-    /// Leaves out the columns in which no row has a value.
+    /// Removes the columns in which no row has a value, except the first.
     pub fn drop_empty_columns(&mut self) {
         for column in (1..self.headers.len()).rev() {
             let mut cells = self.rows.iter().filter_map(|row| row.cells.get(column));
@@ -100,25 +98,22 @@ impl Table {
         }
     }
 
-    /// The headers.
     pub fn headers(&self) -> &[&'static str] {
         &self.headers
     }
 
-    /// The rows.
     pub fn rows(&self) -> &[Row] {
         &self.rows
     }
 
-    /// Whether there are no rows.
     pub fn is_empty(&self) -> bool {
         self.rows.is_empty()
     }
 
-    /// Writes the table, no line wider than the style's width.
+    /// Writes the table so that no line exceeds the style's width.
     ///
     /// # Errors
-    /// What writing fails with.
+    /// Fails if writing to `out` fails.
     pub fn write(&self, style: &Style, out: &mut dyn Write) -> io::Result<()> {
         let rows: Vec<Row> = self.rows.iter().map(|row| row.harmless(style.ascii)).collect();
         let layout = self.layout(&rows, style.width);
@@ -130,7 +125,8 @@ impl Table {
             let mut standing = Vec::new();
             let mut moved = Vec::new();
             for (index, cell) in row.cells.iter().enumerate() {
-                // Only the last column can be narrower than its text without being cut.
+                // Only the last column moves an overlong cell below the row instead of truncating
+                // it.
                 let fits = layout.widths.get(index).is_some_and(|columns| {
                     index < self.fixed
                         || index + 1 < layout.widths.len()
@@ -175,7 +171,8 @@ impl Table {
         while total(&widths) > available && widths.len() > self.fixed {
             let last = widths.len() - 1;
             let room = available.saturating_sub(total(&widths[..last]) + GAP);
-            // A few long texts go below their rows alone; otherwise the whole column does.
+            // If at least half of the cells fit, move only the long ones. Otherwise move the
+            // column.
             let fitting = cell_widths(last).filter(|columns| *columns <= room).count();
             if room >= width(self.headers[last]) && fitting * 2 >= rows.len() {
                 widths[last] = room;

@@ -1,4 +1,4 @@
-//! `-o table` and `-o wide`: a page as text, for a terminal of any width.
+//! Renders `-o table` and `-o wide`: a page as text for a terminal of any width.
 
 use std::io::{self, Write};
 
@@ -8,21 +8,21 @@ use crate::render::style::{Style, Tint};
 use crate::text::manual::{Part, parts};
 use crate::text::{harmless, shell, width, wrap, wrap_command};
 
-/// Where the text of a finding begins, below its severity.
+/// Indentation of a finding's body, which is also the width of the severity column.
 const BODY: usize = 9;
-/// Columns of a step of indentation.
+/// Width of one indentation level.
 const STEP: usize = 3;
-/// Where code begins.
+/// Indentation of code blocks.
 const CODE: usize = 4;
-/// Columns that prose needs beside something; with fewer it goes below.
+/// Minimum width for wrapping a title beside its code. With less, the title goes on the next line.
 const ROOM: usize = 40;
-/// A longer label stands on a line of its own where the text does not fit behind it.
+/// Length above which a label gets its own line if the text does not fit beside it.
 const LABEL: usize = 15;
 
-/// Writes the page: sections are divided by blank lines, and their headings left out.
+/// Writes the page. Sections are separated by blank lines, and their headings are omitted.
 ///
 /// # Errors
-/// What writing fails with.
+/// Fails if writing to `out` fails.
 pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let mut terminal = Terminal { style, out };
     let shown =
@@ -42,7 +42,7 @@ pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> 
     Ok(())
 }
 
-/// Whether the page fits on one screen: 40 lines of 100 columns.
+/// Returns whether the page fits in 40 lines of 100 columns.
 pub fn fits_on_one_screen(page: &Page) -> bool {
     let (style, mut text) =
         (Style { color: false, width: 100, ascii: false, headers: true }, Vec::new());
@@ -50,8 +50,8 @@ pub fn fits_on_one_screen(page: &Page) -> bool {
         && text.iter().filter(|byte| **byte == b'\n').count() <= 40
 }
 
-/// Whether a blank line keeps a block apart from the one above. Whoever copies a paragraph of
-/// commands copies those that belong together: each list of them begins with its own introduction.
+/// Returns whether a block needs a blank line above it. Each list of commands forms one paragraph
+/// with its introduction, so that copying a paragraph copies commands that belong together.
 fn stands_apart(blocks: &[Block], place: usize) -> bool {
     let Some(above) = place.checked_sub(1) else { return false };
     let listed = |block: &Block| matches!(block, Block::Prose(prose) if prose.depth > 0);
@@ -65,7 +65,6 @@ fn stands_apart(blocks: &[Block], place: usize) -> bool {
     }
 }
 
-/// The colour of a severity.
 pub const fn severity_tint(severity: Severity) -> Tint {
     match severity {
         Severity::Info => Tint::Faint,
@@ -75,7 +74,6 @@ pub const fn severity_tint(severity: Severity) -> Tint {
     }
 }
 
-/// The colour of an answer.
 pub const fn headline_tint(headline: &Headline) -> Tint {
     Tint::of(headline.verdict, headline.accepted)
 }
@@ -98,7 +96,7 @@ impl Terminal<'_> {
         }
     }
 
-    /// Parts stand apart by a blank line, items of a list below each other.
+    /// Writes built-in Markdown, with blank lines between parts but not between list items.
     fn manual(&mut self, text: &str) -> io::Result<()> {
         let mut before = None;
         for part in parts(text) {
@@ -128,8 +126,8 @@ impl Terminal<'_> {
         self.lines(&format!("{:indent$}{}", "", with_colon(&prose.label)), None, &prose.text)
     }
 
-    /// Text behind a label, its further lines below its first word; below a long label where it
-    /// does not fit behind it.
+    /// Writes a label and its text with a hanging indent. If the label is long and the text does
+    /// not fit beside it, the text starts on the next line.
     fn lines(&mut self, label: &str, tint: Option<Tint>, text: &str) -> io::Result<()> {
         let text = harmless(text, self.style.ascii);
         let label = harmless(label, self.style.ascii);
@@ -149,7 +147,7 @@ impl Terminal<'_> {
         Ok(())
     }
 
-    /// A line of code as it is, unless it is too long.
+    /// Writes a line of code, wrapping it only if it is too long.
     fn code(&mut self, line: &str) -> io::Result<()> {
         let text = line.trim_start();
         let indent = CODE + line.len() - text.len();
@@ -166,7 +164,7 @@ impl Terminal<'_> {
         Ok(())
     }
 
-    /// A command to paste behind a label.
+    /// Writes a label and a command, wrapped so that the command can still be pasted.
     fn command(&mut self, label: &str, text: &str) -> io::Result<()> {
         let text = shell::shown(text, self.style.ascii);
         let mut start = harmless(label, self.style.ascii).into_owned();
@@ -211,7 +209,7 @@ impl Terminal<'_> {
         Ok(())
     }
 
-    /// The line that a finding starts with; the text goes below where it does not fit.
+    /// Writes a finding's first line. The subject moves to the next line if it does not fit.
     fn title(&mut self, item: &Item, codes: usize) -> io::Result<()> {
         let code = item.code.as_str();
         let text = harmless(&item.subject, self.style.ascii).into_owned();
@@ -240,7 +238,7 @@ impl Terminal<'_> {
             label.clone_from(&indent);
         }
         if let Some(key) = &remedy.values_key {
-            // The command holds until the next upgrade alone.
+            // The command's effect lasts only until the next Helm upgrade.
             let now = if remedy.command.is_some() { ", or right now:" } else { "" };
             self.lines(&label, None, &format!("set {key} in your Helm values{now}"))?;
             label.clone_from(&indent);

@@ -21,7 +21,7 @@ impl Report for ValuesLint {
                 .collect(),
         };
         page.section("", [headline.into()]);
-        // Each finding says where it is, so that none is said already.
+        // Each finding has its own location, so none is treated as a repeat of the headline.
         page.findings(&self.findings, "", wide);
         page.not_assessed(&self.not_assessed);
         page

@@ -11,7 +11,7 @@ use crate::render::table::{Cell, Table};
 use crate::render::view;
 
 impl Verification {
-    /// How many checks each component passed.
+    /// Returns the number of passed checks per component.
     fn passed(&self) -> Vec<(&str, usize)> {
         let mut passed: Vec<(&str, usize)> = Vec::new();
         for check in self.checks.iter().filter(|check| check.passed()) {
@@ -29,7 +29,7 @@ impl Report for Verification {
         let open = self.header.provided.is_some();
         let good = if open { "Nothing that was read fails" } else { self.survives.as_str() };
         let mut headline = view::headline(&self.header, self.verdict, &self.findings, good, wide);
-        // What the loss of a node says already.
+        // The statement about surviving a node loss already implies these findings.
         let told = [Code::BelowHaReplicas, Code::ReplicasShareNode, Code::WebhookSingleEndpoint];
         headline.text = match view::worst(&self.findings) {
             _ if open => headline.text,
@@ -49,7 +49,7 @@ impl Report for Verification {
         let mut page = Page::new("Verification");
         page.section("", [headline.into()]);
         let mut table = Table::new(&["STATE", "COMPONENT", "CHECK", "EVIDENCE"], 3);
-        // Without an install each row tells of all workloads already.
+        // Without a GPUStack installation, each row already summarizes all workloads.
         let whole = wide || self.header.install.is_none();
         for check in self.checks.iter().filter(|check| whole || !check.passed()) {
             let (mark, tint) = match check.state {
@@ -63,7 +63,7 @@ impl Report for Verification {
                     Cell::new(mark).tinted(Some(tint)),
                     Cell::new(&check.component),
                     Cell::new(check.what),
-                    // The findings below have the rest.
+                    // The findings below the table have the details.
                     Cell::new(match check.code {
                         Some(code) if !wide => code.as_str(),
                         _ => &check.evidence,
@@ -88,7 +88,7 @@ impl Report for Verification {
         page
     }
 
-    /// The components with something that fails.
+    /// Returns the components that fail a check.
     fn names(&self) -> Vec<String> {
         let failing = self.checks.iter().filter(|check| check.state == "fail");
         let mut names: Vec<String> = failing.map(|check| check.component.clone()).collect();

@@ -1,4 +1,4 @@
-//! The document and the page that all views share.
+//! The page layout shared by the status commands, such as `placement`, `leases` and `pdb`.
 
 use serde::Serialize;
 
@@ -11,17 +11,17 @@ use crate::document::words::{opening, sentence};
 use crate::render::accepted::reminder;
 use crate::render::page::{self, Headline, Page, Prose, Report, TO_DO};
 
-/// What a view shows between its headline and its findings.
+/// The command-specific content of a view, shown between its headline and its findings.
 pub trait Rows: Serialize + Sized {
     const TITLE: &str;
 
-    /// The first line, where no finding decides the verdict.
+    /// Returns the headline text to use when no finding decides the verdict.
     fn good(doc: &View<Self>) -> String;
 
-    /// Adds the tables.
+    /// Adds the view's tables to the page.
     fn show(doc: &View<Self>, page: &mut Page, wide: bool);
 
-    /// What `-o name` prints.
+    /// Returns the lines for `-o name`.
     fn names(&self) -> Vec<String>;
 }
 
@@ -50,7 +50,7 @@ impl<T: Rows> Report for View<T> {
     }
 }
 
-/// What is wrong now, the worst first.
+/// Codes that describe a current problem, most urgent first.
 const URGENT: &[Code] = &[
     Code::PdbNeverAllows,
     Code::ReplicasNotReady,
@@ -63,15 +63,16 @@ const URGENT: &[Code] = &[
     Code::SpreadSkewed,
 ];
 
-/// The finding that what to do is about. Of equals what is wrong now comes before what may go wrong,
-/// then what is shown first.
+/// Returns the finding to fix first. At equal severity, current problems come before potential
+/// ones, then certain findings before possible ones, then earlier before later.
 pub fn worst(findings: &[Finding]) -> Option<&Finding> {
     let open = findings.iter().filter(|finding| finding.counts());
     let urgency = |finding: &Finding| URGENT.iter().rev().position(|code| *code == finding.code);
     open.rev().max_by_key(|finding| (finding.severity, urgency(finding), finding.certainty))
 }
 
-/// The headline of a view: the finding that decides the verdict, or what is good where none does.
+/// Builds a view's headline from the finding that decides the verdict, or from `good` if there is
+/// none.
 pub fn headline(
     header: &Header,
     verdict: Verdict,
@@ -83,7 +84,7 @@ pub fn headline(
     let mut notes = Vec::new();
     let covered = accepted(findings).next();
     if verdict == Verdict::Safe && covered.is_none() {
-        // What `safe` does not promise.
+        // A `safe` view does not mean that a drain is safe.
         notes.push(Prose::text(
             "This is the current state. To predict a drain: kubectl gpustack-ha \
                 drain-preflight NODE"
@@ -128,7 +129,7 @@ mod tests {
     use crate::render::terminal;
     use crate::text::{is_plain, width};
 
-    /// A page, for the wide form or not.
+    /// A function that builds a page, given the `wide` flag.
     type Shown<'a> = &'a dyn Fn(bool) -> Page;
 
     fn shown(doc: Shown<'_>, columns: usize, wide: bool) -> String {
@@ -138,7 +139,7 @@ mod tests {
         String::from_utf8(out).unwrap()
     }
 
-    /// The page of each view, by its name.
+    /// Calls `check` with the name and page of each view.
     fn pages(cluster: &Snapshot, check: &mut dyn FnMut(&str, Shown<'_>)) {
         let Found::One(install) = install::find(cluster, None, None) else { panic!("no install") };
         let request = Request {
@@ -179,7 +180,8 @@ mod tests {
             for columns in (60..=240).step_by(9) {
                 for wide in [false, true] {
                     for line in shown(page, columns, wide).lines() {
-                        // One argument of a command may be longer: cut, it could not be pasted.
+                        // A single argument may exceed the width, because splitting it would break
+                        // pasting.
                         let alone = !line.trim().trim_end_matches(" \\").contains(' ')
                             || line.contains('\'');
                         assert!(alone || width(line) <= columns, "{name} at {columns}: {line}");
@@ -214,7 +216,7 @@ mod tests {
                     text.chars().all(|character| character == '\n' || is_plain(character)),
                     "{name}: {text:?}"
                 );
-                // The first line is the verdict's own.
+                // Skip the first line, which holds the real verdict.
                 let forged = text.lines().skip(1).any(|line| line.trim_start().starts_with("SAFE"));
                 assert!(!forged, "{name}: {text}");
             }

@@ -1,4 +1,4 @@
-//! The ways out of a drain, for people and as a script.
+//! Renders remediation plans as text and as a shell script.
 
 use crate::document::action::Command;
 use crate::document::finding::{Certainty, Finding, Helps};
@@ -11,10 +11,10 @@ use crate::render::page::{Block, Prose};
 use crate::text::shell::shell_quote;
 use crate::text::{arguments, harmless};
 
-/// The command uncordons each node by itself.
+/// Warning for a drain command that uncordons each node before it drains the next.
 const IN_TURN: &str = "Work on each node before its uncordon: `drain-plan -o sh` pauses for that.";
 
-/// What to do, where there is a way out.
+/// Returns the "To do" text for a plan.
 pub fn to_do(doc: &DrainPreflight, way: &Way) -> String {
     let open = doc.findings.iter().filter(|finding| finding.counts());
     let findings = doc.worst().into_iter().chain(open);
@@ -23,14 +23,14 @@ pub fn to_do(doc: &DrainPreflight, way: &Way) -> String {
     let instead = doc.worst().and_then(|worst| worst.remedy.instead.as_ref());
     let first = match (repair, &way.delete_node, instead) {
         (Some(repair), ..) => repair,
-        // A machine that is off stops no pod, and keeps those of StatefulSets from being replaced.
+        // A powered-off node never terminates its pods, which blocks StatefulSet replacements.
         (_, Some(delete), _) => {
             format!("if the machine is lost, run `{delete}`. Otherwise restart its kubelet, or ")
         }
         (.., Some(instead)) if way.as_it_is => format!("{instead}. Or "),
         _ => String::new(),
     };
-    // The uncordon is among the commands.
+    // Skip the uncordon, which is already among the plan's commands.
     let later = remedies.find(|remedy| {
         remedy.helps == Helps::After && (remedy.command.is_none() || remedy.command != doc.uncordon)
     });
@@ -48,18 +48,18 @@ pub fn to_do(doc: &DrainPreflight, way: &Way) -> String {
     format!("{first}{}.{last}{save}", what_to_do(way))
 }
 
-/// How a to-do begins where something is broken already.
+/// Returns the start of the "To do" text if something is already broken and needs repair first.
 pub fn repair_first<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Option<String> {
     let mut remedies = findings.into_iter().filter(|it| it.counts()).map(|it| &it.remedy);
     let repair = remedies.find(|remedy| remedy.helps == Helps::First)?;
     Some(format!("{}, then check again. If that cannot wait, ", repair.alone()))
 }
 
-/// What comes of a way: what goes down all the same, and what else it costs.
+/// Describes a plan's outcome: the remaining downtime and any other side effects.
 pub fn result(way: &Way) -> String {
     let mut clauses = downtime::clauses(&way.downtime);
     if clauses.is_empty() {
-        // Deleted data and interrupted Jobs are among the remarks.
+        // The remarks may report deleted data or interrupted Jobs, so claim less if there are any.
         let clause = if way.remarks.is_empty() {
             "nothing goes down"
         } else {
@@ -77,7 +77,7 @@ pub fn result(way: &Way) -> String {
     words::sentences(&clauses)
 }
 
-/// Who runs fewer replicas, in one clause.
+/// Summarizes the workloads that run fewer replicas in one clause.
 pub fn fewer<'a>(all: impl Iterator<Item = &'a FewerReplicas>) -> Option<String> {
     match Vec::from_iter(all).as_slice() {
         [] => None,
@@ -90,7 +90,7 @@ pub fn fewer<'a>(all: impl Iterator<Item = &'a FewerReplicas>) -> Option<String>
     }
 }
 
-/// The commands of the ways.
+/// Renders the best plan, or all plans with `wide`.
 pub fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
     let shown = if wide { doc.ways.len() } else { 1 };
     let mut blocks = Vec::new();
@@ -111,7 +111,7 @@ pub fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
     blocks
 }
 
-/// The commands of a way, to be pasted.
+/// Renders a plan's commands for pasting: those up to the drain, then those after the maintenance.
 pub fn commands(doc: &DrainPreflight, way: &Way) -> Vec<Block> {
     let after = match (way.in_turn, way.after.is_empty()) {
         (true, true) => IN_TURN.to_owned(),
@@ -149,7 +149,7 @@ pub fn overlap(way: &Way) -> Option<Block> {
     (!way.restarted.is_empty()).then(|| Prose::text(text).into())
 }
 
-/// What makes a way out impossible, or one without downtime.
+/// Explains why there is no plan, or none without downtime.
 pub fn why_not<'a>(
     reasons: impl Iterator<Item = &'a Hindrance>,
     no_way: bool,
@@ -175,7 +175,7 @@ pub fn why_not<'a>(
     std::iter::once(Prose::text(why).into()).chain(lines).collect()
 }
 
-/// Where the change would last.
+/// Suggests the Helm values that make a plan's changes permanent.
 pub fn permanent(way: &Way) -> Option<Block> {
     let settings = words::some_of(&way.lasting, words::NAMED);
     (!settings.is_empty()).then(|| {
@@ -183,7 +183,7 @@ pub fn permanent(way: &Way) -> Option<Block> {
     })
 }
 
-/// With `wide`, each thing that goes down all the same.
+/// Lists the downtime that remains with a plan. Empty unless `wide` is set.
 pub fn goes_down(way: &Way, wide: bool) -> impl Iterator<Item = Block> {
     way.downtime
         .iter()
@@ -191,12 +191,12 @@ pub fn goes_down(way: &Way, wide: bool) -> impl Iterator<Item = Block> {
         .map(|down| Prose::text(format!("{down}.")).deeper(1).into())
 }
 
-/// A command to paste, without a label.
+/// Builds a command block without a label.
 pub fn command(line: impl Into<String>) -> Block {
     Block::Command { label: String::new(), command: line.into() }
 }
 
-/// A script of the best way. Where a command fails it puts back what it changed.
+/// Builds a script that runs the best plan, and reverts its changes if a command fails.
 pub fn script(doc: &DrainPreflight) -> Option<String> {
     let plain = plain(doc);
     let safe = doc.verdict == crate::document::finding::Verdict::Safe;
@@ -214,7 +214,8 @@ pub fn script(doc: &DrainPreflight) -> Option<String> {
         harmless(read_at, false),
         down.collect::<String>()
     );
-    // A cordon that was there before stays, and a comment alone is no body of a function.
+    // Keep cordons that existed before. Skip manual steps, which are comments and cannot form a
+    // function body on their own.
     let changes = way.after.iter().filter(|it| !way.before.is_empty() && !it.is_manual());
     let changes =
         changes.map(Command::to_string).filter(|line| Some(line) != doc.uncordon.as_ref());
@@ -232,7 +233,7 @@ pub fn script(doc: &DrainPreflight) -> Option<String> {
         let cleanup = command.on_failure().map(|undo| format!(" || {{ {undo}; exit 1; }}"));
         text.push_str(&format!("{command}{}\n", cleanup.unwrap_or_default()));
     }
-    // `set -e` ignores a failure before an `&&`.
+    // `set -e` ignores the failure of a command before `&&`.
     let stop = if arguments(&way.drain_command).contains(&"&&") { " || exit" } else { "" };
     text.push_str(&format!("{}{stop}\n", way.drain_command));
     if !undo.is_empty() {

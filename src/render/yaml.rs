@@ -1,4 +1,4 @@
-//! `-o yaml`.
+//! Renders `-o yaml`.
 
 use std::io::{self, Write};
 
@@ -7,34 +7,34 @@ use serde_json::ser::{CharEscape, Formatter, Serializer};
 
 use crate::text::stands;
 
-/// Writes the document as YAML: what `-o json` says, laid out as kubectl does.
+/// Writes the document as YAML, with the same content as `-o json` and kubectl's layout.
 ///
-/// Text that a parser of YAML 1.1 would take for something else, such as `no`, is quoted, and what
-/// could act on a terminal or a log is escaped.
+/// Quotes strings that a YAML 1.1 parser would read as another type, such as `no`. Escapes
+/// characters that could control a terminal or forge log output.
 ///
 /// # Errors
-/// What writing fails with.
+/// Fails if serializing the document or writing to `out` fails.
 pub fn write(document: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
     let mut text = Vec::new();
     document.serialize(&mut Serializer::with_formatter(&mut text, Yaml::default()))?;
-    // A value that goes on in the next line leaves the blank after its field's colon.
+    // A value that starts on the next line leaves a trailing space after its key's colon.
     let text = String::from_utf8(text).map_err(io::Error::other)?.replace(" \n", "\n");
     writeln!(out, "{text}")
 }
 
-/// Lays out as YAML what is serialized as JSON.
+/// A `serde_json` formatter that emits YAML.
 #[derive(Default)]
 struct Yaml {
     open: Vec<Collection>,
     string: String,
 }
 
-/// An object or a list that is being written.
+/// A mapping or sequence that is being written.
 struct Collection {
     list: bool,
     indent: usize,
-    /// Whether its first entry stands where it begins: at the start of the document or behind the
-    /// dash of an item.
+    /// Whether the first entry goes on the current line: at the start of the document, or after a
+    /// list item's dash.
     inline: bool,
     empty: bool,
 }
@@ -137,7 +137,7 @@ impl Formatter for Yaml {
     }
 }
 
-/// Text as a scalar, quoted where it needs it.
+/// Formats a string as a YAML scalar, quoting it if necessary.
 fn scalar(text: &str) -> io::Result<String> {
     if text.char_indices().all(|(index, character)| stands(text, index, character, false)) {
         let options = serde_saphyr::ser_options! { prefer_block_scalars: false };
