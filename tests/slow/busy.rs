@@ -7,7 +7,7 @@ use std::io::BufWriter;
 use std::process::{Command, Stdio};
 
 use cluster::{Busy, Singles};
-use serde_json::{Value, json};
+use serde_json::Value;
 use tempfile::NamedTempFile;
 use wait4::Wait4;
 
@@ -142,9 +142,12 @@ fn each_note_keeps_its_own_fix() {
 }
 
 #[test]
-fn the_way_out_of_a_large_drain_avoids_every_outage() {
+fn the_plan_for_a_large_drain_keeps_every_deployment_up() {
     let way = first_way(preflight(8, &[], &cluster_of(100, 80)));
-    assert_eq!(way["downtime"], json!([]), "{way:#}");
+    assert!(way["before"].to_string().contains("rollout restart"), "{way:#}");
+    // A StatefulSet gives no evidence that it tolerates an extra pod.
+    let mut downtime = way["downtime"].as_array().unwrap().iter().map(|it| it.as_str().unwrap());
+    assert!(downtime.all(|down| down.starts_with("statefulset ")), "{way:#}");
 }
 
 #[test]
@@ -156,11 +159,4 @@ fn more_replicas_leave_room_for_the_evicted_pods() {
     let downtime = document["ways"][0]["downtime"].as_array().unwrap();
     let long = downtime.iter().filter(|down| down.to_string().contains("uncordon")).count();
     assert!(long < as_it_is, "{as_it_is} without changes, and {downtime:#?}");
-}
-
-#[test]
-fn nodes_that_are_drained_one_by_one_take_more_replicas() {
-    let way = first_way(preflight(6, &["--one-by-one"], &cluster_of(6, 30)));
-    let before = way["before"].to_string();
-    assert!(before.contains("kubectl scale") && !before.contains("kubectl cordon"), "{way:#}");
 }

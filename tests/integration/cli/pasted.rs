@@ -106,3 +106,10 @@ fn a_script_undoes_a_restart_only_if_its_rollout_fails() {
         assert!(!succeeds && !said.contains("rollout undo"), "{said}");
     }
 }
+
+#[test]
+fn nodes_that_are_drained_one_by_one_are_not_cordoned_for_a_scale_up() {
+    let file = "examples/two-kueue-replicas.yaml";
+    let page = out(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file]));
+    assert!(page.contains("\nkubectl scale ") && !page.contains("kubectl cordon"), "{page}");
+}
