@@ -198,8 +198,8 @@ fn requests_are_accounted_for() {
 #[test]
 fn what_was_not_allowed_is_kept() {
     let mut problems = Vec::new();
-    let decisive = [Kind::Pod, Kind::PodDisruptionBudget, Kind::Deployment];
-    for kind in if sample::exhaustive() { Kind::ALL } else { &decisive } {
+    const DECISIVE: &[Kind] = &[Kind::Pod, Kind::PodDisruptionBudget, Kind::Deployment];
+    for kind in if sample::exhaustive() { Kind::ALL } else { DECISIVE } {
         let found = reads_back(example(), move |asked| match asked.kind == *kind {
             true => forbidden(asked),
             false => Reply::Asked,
