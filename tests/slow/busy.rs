@@ -99,8 +99,8 @@ fn many_pending_pods_do_not_hold_up_a_plan() {
 #[test]
 fn names_do_not_wait_for_the_ways_out() {
     let cluster = cluster_of(10, 80);
-    let [names, all] = ["-oname", "-ojson"]
-        .map(|format| cpu_seconds(preflight(4, &[format, "--one-by-one"], &cluster), 1));
+    let [names, all] =
+        ["-oname", "-ojson"].map(|format| cpu_seconds(preflight(4, &[format], &cluster), 1));
     let ratio = names / all;
     assert!(ratio < 0.7, "names take {ratio:.2} times as long as the document");
 }
