@@ -42,7 +42,7 @@ const DATA_DIRECTORIES: &[&str] = &[
     "/vault/file",
 ];
 
-/// What the emptyDir volumes of a pod hold.
+/// The kind of content in the emptyDir volumes of a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EmptyDirs<'a> {
     /// There are none, or they hold only scratch data.

@@ -19,7 +19,7 @@ pub struct Drainer {
     pub patience: Option<u64>,
     /// Where the cluster can override the timeout.
     pub limit: Limit,
-    /// What it does when the timeout expires.
+    /// Behavior when the timeout expires.
     pub end: End,
     /// Whether a node that it skips stays cordoned.
     pub keeps_cordon: bool,
@@ -31,11 +31,11 @@ pub struct Drainer {
     pub percent_at_once: usize,
     /// Whether and when it creates a replacement node.
     pub new_node: NewNode,
-    /// What happens to the drained node.
+    /// Fate of the drained node.
     pub old_node: OldNode,
     /// Whether it cordons all of its nodes before it drains the first one.
     pub cordons_all: bool,
-    /// What it requires of PDBs before it starts.
+    /// Requirement on PDBs before the drainer starts.
     pub demands: Demand,
     /// The message it reports when it gives up or bypasses a PDB, and where that appears.
     pub says: &'static str,
@@ -75,7 +75,7 @@ pub enum Limit {
     },
 }
 
-/// What a drainer does when its timeout expires.
+/// The behavior of a drainer when its timeout expires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
     /// It has no timeout.
@@ -142,7 +142,7 @@ pub enum NewNode {
     WhenPending,
 }
 
-/// What happens to a node after it is drained.
+/// The fate of a node after it is drained.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OldNode {
     /// The node is deleted along with its disks.

@@ -29,7 +29,7 @@ pub enum Mark {
     All(&'static [Mark]),
 }
 
-/// Who took a node out of service, and when.
+/// The drainer that took a node out of service, and the time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hold {
     /// The drainer's catalog name, if known.

@@ -157,7 +157,7 @@ pub struct Pods {
     pub leader: Labels,
     /// How long the pod may take to leave the node, if known.
     pub takes: &'static str,
-    /// What must happen, besides starting, before a replacement becomes Ready.
+    /// Extra precondition for a replacement to become Ready, such as unsealing.
     pub ready_once: &'static str,
     /// The impact of losing the pod when it has peers.
     pub loss: &'static str,
@@ -231,7 +231,7 @@ impl Pods {
     }
 }
 
-/// What an operator does about its own PDB once a node is cordoned or an eviction is rejected.
+/// The reaction of an operator to a cordon, or to an eviction that its own PDB rejects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum During {
     /// Nothing, so the PDB alone decides.
@@ -252,7 +252,7 @@ pub struct Budget {
     pub name: &'static str,
     /// Labels in its selector.
     pub selects: Labels,
-    /// What the operator does about it during a drain.
+    /// The reaction of the operator during a drain.
     pub during: During,
     /// Description of `during`, as a verb phrase to follow the operator's name.
     pub does: &'static str,
