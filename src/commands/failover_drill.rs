@@ -352,6 +352,7 @@ impl Drill<'_> {
         // A leader that exits without releasing the lease remains its holder until another replica
         // takes over, so the gap is measured from the last renewal.
         let mut renewed = (self.lease.spec.renew_time, Instant::now());
+        let mut last_held = Instant::now();
         let runs_out = u64::try_from(self.lease.spec.lease_duration_seconds).unwrap_or_default();
         let runs_out = Duration::from_secs(runs_out);
         loop {
@@ -369,6 +370,7 @@ impl Drill<'_> {
             let holder = &lease.spec.holder_identity;
             let mut followed = followed.borrow_mut();
             if holder == from {
+                last_held = Instant::now();
                 if lease.spec.renew_time != renewed.0 {
                     renewed = (lease.spec.renew_time, Instant::now());
                 }
@@ -378,11 +380,14 @@ impl Drill<'_> {
                     renewed.1 = Instant::now();
                 }
             } else {
-                let gap = renewed.1.elapsed();
+                let mut gap = renewed.1.elapsed();
                 // A lease can be taken over before it expires only if it was released
-                // (`k8s.io/client-go/tools/leaderelection`, tryAcquireOrRenew). The release may
-                // have happened between two polls.
-                followed.released |= gap < runs_out;
+                // (`k8s.io/client-go/tools/leaderelection`, tryAcquireOrRenew). If no poll saw the
+                // release, it happened after the last poll that saw the old leader.
+                if !followed.released && gap < runs_out {
+                    followed.released = true;
+                    gap = last_held.elapsed();
+                }
                 followed.gap = Some(gap);
                 followed.after = Some(started.elapsed());
                 followed.to = Some(holder.clone());
