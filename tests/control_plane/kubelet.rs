@@ -17,6 +17,7 @@ use crate::kueue;
 use crate::quiet;
 use crate::sockets::Sockets;
 use crate::state::State;
+use crate::volumes::Volumes;
 
 /// Why a pod has failed whose operating system the node does not have, and why one waits whose
 /// volumes are not mounted.
@@ -226,13 +227,15 @@ impl Player {
             stays
         });
         let gates_are_set = at_work(&pods, &GATEKEEPER);
+        let volumes = Volumes::read(&self.api);
+        volumes.reconcile(&self.api, &pods, &silent);
         for pod in &pods {
             let node = text(pod, "/spec/nodeName");
             if silent.contains(node) {
                 self.sockets.close(text(pod, "/metadata/uid"));
                 self.kueue.iter_mut().for_each(|kueue| kueue.kill(text(pod, "/metadata/uid")));
             } else if let Some(&address) = self.addresses.get(node) {
-                self.step(pod, address, gates_are_set);
+                self.step(pod, address, gates_are_set, &volumes);
             }
         }
         self.gpustack.turn(&self.api, &pods);
@@ -246,7 +249,7 @@ impl Player {
     }
 
     /// One step of a pod's life.
-    fn step(&mut self, pod: &Value, node_address: IpAddr, gates_are_set: bool) {
+    fn step(&mut self, pod: &Value, node_address: IpAddr, gates_are_set: bool, volumes: &Volumes) {
         let uid = text(pod, "/metadata/uid");
         let host = pod["spec"]["hostNetwork"] == true;
         if !self.pods.contains_key(uid) {
@@ -305,7 +308,7 @@ impl Player {
             let _ = self.api.strategic_merge(&format!("{}/status", path(pod)), &rejected);
             return;
         }
-        if known.stage == Stage::New && !mounts(&self.api, pod) {
+        if known.stage == Stage::New && !(volumes.are_attached(pod) && mounts(&self.api, pod)) {
             let containers = [
                 json!({"name": text(pod, "/spec/containers/0/name"), "image": "", "imageID": "", "ready": false, "restartCount": 0,
                 "state": {"waiting": {"reason": IDLE[1]}}}),

@@ -12,6 +12,7 @@ use crate::kueue;
 use crate::observed;
 use crate::quiet;
 use crate::state::{Drain, Kueue, Node, State, Step};
+use crate::volumes;
 
 /// Kinds that only make sense once the pods behind them are ready, or that must count them all;
 /// Kueue's own are as late.
@@ -254,7 +255,9 @@ fn node_object(node: &Node, index: u8) -> Value {
     ]);
     room.extend(node.allocatable.iter().map(|(key, value)| (key.as_str(), value.as_str())));
     let condition = |kind: &str, status: &str| json!({"type": kind, "status": status, "reason": "Kubelet", "message": "", "lastTransitionTime": kubelet::now(), "lastHeartbeatTime": kubelet::now()});
-    json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": node.name, "labels": labels}, "spec": {"taints": node.taints},
+    let attaches = labels.contains_key(volumes::ATTACHES);
+    let annotations = BTreeMap::from_iter(attaches.then_some((volumes::MANAGED, "true")));
+    json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": node.name, "labels": labels, "annotations": annotations}, "spec": {"taints": node.taints},
         "status": {"capacity": room, "allocatable": room,
             "addresses": [{"type": "InternalIP", "address": kubelet::node_address(index)}, {"type": "Hostname", "address": node.name}],
             "conditions": [condition("Ready", "True"), condition("MemoryPressure", "False"), condition("DiskPressure", "False"), condition("PIDPressure", "False")],

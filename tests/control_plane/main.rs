@@ -40,6 +40,7 @@ mod table;
 mod terminal;
 mod viewer;
 mod views;
+mod volumes;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
