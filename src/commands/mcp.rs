@@ -1,11 +1,13 @@
-//! `mcp`: serves the read-only commands as Model Context Protocol tools over stdio
-//! (`modelcontextprotocol/modelcontextprotocol`, `docs/specification/2025-11-25`).
+//! `mcp`: serves the read-only commands as Model Context Protocol tools over stdio.
 //!
 //! A tool call is converted to a command line and run like one. The parser accepts only read-only
-//! commands.
+//! commands. `protocol` has the framing and the versions, `arguments` the parameters of the tools.
+
+mod arguments;
+mod protocol;
 
 use std::ffi::OsString;
-use std::io::{self, BufRead, IsTerminal, Write};
+use std::io::{self, IsTerminal, Write};
 
 use clap::{Args, Parser};
 use serde_json::{Value, json};
@@ -22,13 +24,8 @@ use crate::commands::common::flags::{SourceFlags, code};
 use crate::commands::common::{output, rights};
 use crate::commands::{Asked, reading};
 
-/// Supported protocol versions, oldest first. All of them start with an `initialize` request.
-const VERSIONS: [&str; 4] = ["2024-11-05", "2025-03-26", "2025-06-18", "2025-11-25"];
-
-/// Server instructions sent to the model on initialization.
-const INSTRUCTIONS: &str = "Predicts what kubectl drain does to this cluster. Changes nothing. \
-    Ask drain_preflight before any drain, cordon, reboot or upgrade of a node, and tell the user \
-    the way out that it names.";
+use arguments::{Form, Parameter};
+use protocol::{Frame, Message, Request, RpcError};
 
 /// Word limit of a tool response.
 const WORDS: usize = 280;
@@ -49,69 +46,69 @@ pub struct McpArgs {
 struct Tool {
     name: &'static str,
     about: &'static str,
-    takes: Takes,
-    /// Command line for a call without nodes.
+    takes: &'static [Parameter],
+    /// Command line for a call without arguments.
     all: &'static [&'static str],
-    /// Command line for a call with nodes.
+    /// Command line for a call with arguments.
     some: &'static [&'static str],
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Takes {
-    Nothing,
-    Nodes,
-    Code,
-}
+const NODES: Parameter = Parameter { name: "nodes", about: "Names of nodes", form: Form::Names };
 
-const TOOLS: [Tool; 7] = [
+const CODE: Parameter = Parameter { name: "code", about: "Code of a finding", form: Form::Name };
+
+/// The tool that answers from the documentation, without reading the cluster.
+const EXPLAIN: &str = "explain";
+
+const TOOLS: &[Tool] = &[
     Tool {
         name: "drain_preflight",
         about: "What kubectl drain of these nodes, all in one drain, would do: verdict, what goes \
             down, the way out and its cost. Without nodes, each node of the cluster as if drained \
             alone.",
-        takes: Takes::Nodes,
+        takes: &[NODES],
         all: &["drain-preflight", "--each"],
         some: &["drain-preflight"],
     },
     Tool {
         name: "drain_plan",
         about: "In which order to drain these nodes, or all, and which together.",
-        takes: Takes::Nodes,
+        takes: &[NODES],
         all: &["drain-plan"],
         some: &["drain-plan"],
     },
     Tool {
         name: "verify",
         about: "Whether the cluster survives the loss of any one node, check by check.",
-        takes: Takes::Nothing,
+        takes: &[],
         all: &["verify"],
         some: &[],
     },
     Tool {
         name: "pdb",
         about: "What each PodDisruptionBudget guards, and what it allows.",
-        takes: Takes::Nothing,
+        takes: &[],
         all: &["pdb", "-A"],
         some: &[],
     },
     Tool {
         name: "placement",
         about: "On which nodes the replicas of each workload are, and what a lost node takes.",
-        takes: Takes::Nothing,
+        takes: &[],
         all: &["placement", "-A"],
         some: &[],
     },
     Tool {
         name: "gpu",
         about: "Who uses accelerators on these nodes, or all, and where else there is room.",
-        takes: Takes::Nodes,
+        takes: &[NODES],
         all: &["gpu"],
         some: &["gpu"],
     },
     Tool {
-        name: "explain",
+        name: EXPLAIN,
         about: "What the code of a finding means, such as pdb-blocks-drain, and how to fix it.",
-        takes: Takes::Code,
+        takes: &[CODE],
         all: &[],
         some: &[],
     },
@@ -120,21 +117,10 @@ const TOOLS: [Tool; 7] = [
 impl Tool {
     /// Returns the tool's entry in the `tools/list` response.
     fn described(&self) -> Value {
-        let (properties, required) = match self.takes {
-            Takes::Nothing => (json!({}), json!([])),
-            Takes::Nodes => (
-                json!({"nodes": {"type": "array", "items": {"type": "string"}, "description": "Names of nodes"}}),
-                json!([]),
-            ),
-            Takes::Code => (
-                json!({"code": {"type": "string", "description": "Code of a finding"}}),
-                json!(["code"]),
-            ),
-        };
         json!({
             "name": self.name,
             "description": self.about,
-            "inputSchema": {"type": "object", "properties": properties, "required": required, "additionalProperties": false},
+            "inputSchema": arguments::schema(self.takes),
             "annotations": {"readOnlyHint": true},
         })
     }
@@ -165,15 +151,10 @@ pub async fn run(args: &McpArgs, connection: &ConnectionFlags) -> Result<u8, Fai
     }
     Progress::forbid();
     let server = Server { source: &args.source, connection };
-    for line in io::stdin().lock().lines() {
-        let line = line.map_err(|error| {
-            Failure::unreadable(format!("cannot read the requests: {error}"), None)
-        })?;
-        let answer = match serde_json::from_str(&line) {
-            Ok(request) => server.answer(&request).await,
-            Err(error) => Some(refusal(&Value::Null, -32700, &error.to_string())),
-        };
-        if let Some(answer) = answer {
+    let unreadable =
+        |error| Failure::unreadable(format!("cannot read the requests: {error}"), None);
+    while let Some(frame) = protocol::read_frame(&mut io::stdin().lock()).map_err(unreadable)? {
+        if let Some(answer) = server.answer(frame).await {
             let mut out = io::stdout().lock();
             output::printed(writeln!(out, "{answer}").and_then(|()| out.flush()))?;
         }
@@ -195,62 +176,68 @@ struct Server<'a> {
     connection: &'a ConnectionFlags,
 }
 
-/// Builds a JSON-RPC error response.
-fn refusal(id: &Value, code: i32, message: &str) -> Value {
-    json!({"jsonrpc": "2.0", "id": id, "error": {"code": code, "message": message}})
-}
-
 impl Server<'_> {
-    /// Handles one message. Returns `None` for a notification.
-    async fn answer(&self, request: &Value) -> Option<Value> {
-        let id = request.get("id")?;
-        let params = &request["params"];
-        let result = match request["method"].as_str() {
-            Some("initialize") => {
-                let asked = VERSIONS.iter().find(|version| params["protocolVersion"] == **version);
-                json!({
-                    "protocolVersion": asked.unwrap_or(&VERSIONS[VERSIONS.len() - 1]),
-                    "capabilities": {"tools": {}},
-                    "serverInfo": {"name": "gpustack-ha", "version": env!("CARGO_PKG_VERSION")},
-                    "instructions": INSTRUCTIONS,
-                })
+    /// Handles one line of input. Returns `None` if it holds no request.
+    async fn answer(&self, frame: Frame) -> Option<Value> {
+        match frame {
+            Frame::Invalid(error) => Some(error.response(&Value::Null)),
+            Frame::Single(message) => self.respond(&message).await,
+            Frame::Batch(messages) => {
+                let mut responses = Vec::new();
+                for message in &messages {
+                    responses.extend(self.respond(message).await);
+                }
+                (!responses.is_empty()).then_some(Value::Array(responses))
             }
-            Some("ping") => json!({}),
-            Some("tools/list") => {
-                json!({"tools": TOOLS.iter().map(Tool::described).collect::<Vec<_>>()})
+        }
+    }
+
+    async fn respond(&self, message: &Value) -> Option<Value> {
+        match Message::parse(message) {
+            Message::OneWay => None,
+            Message::Invalid(id, error) => Some(error.response(id)),
+            Message::Request(request) => Some(match self.dispatch(&request).await {
+                Ok(result) => request.response(result),
+                Err(error) => error.response(request.id),
+            }),
+        }
+    }
+
+    async fn dispatch(&self, request: &Request<'_>) -> Result<Value, RpcError> {
+        match request.method {
+            "initialize" => Ok(request.initialize_result()),
+            "server/discover" => Ok(request.discover_result()),
+            "ping" => Ok(json!({})),
+            "tools/list" => {
+                let tools: Vec<Value> = TOOLS.iter().map(Tool::described).collect();
+                Ok(request.cacheable(json!({"tools": tools})))
             }
-            Some("tools/call") => {
-                let Some(tool) = TOOLS.iter().find(|tool| params["name"] == tool.name) else {
-                    return Some(refusal(id, -32602, "there is no such tool"));
-                };
+            "tools/call" => {
+                let invalid = |message: &str| RpcError::InvalidParams(message.to_owned());
+                let tool = TOOLS.iter().find(|tool| request.params["name"] == tool.name);
+                let tool = tool.ok_or_else(|| invalid("there is no such tool"))?;
+                let arguments = &request.params["arguments"];
+                if !arguments.is_object() && !arguments.is_null() {
+                    return Err(invalid("the arguments must be an object"));
+                }
                 // Return failures as tool results, so that the model can correct its call.
-                let (text, failed) = match self.call(tool, &params["arguments"]).await {
+                let (text, failed) = match self.call(tool, arguments).await {
                     Ok(text) => (text, false),
                     Err(failure) => (failure.text(), true),
                 };
-                json!({"content": [{"type": "text", "text": text}], "isError": failed})
+                Ok(json!({"content": [{"type": "text", "text": text}], "isError": failed}))
             }
-            _ => return Some(refusal(id, -32601, "there is no such method")),
-        };
-        Some(json!({"jsonrpc": "2.0", "id": id, "result": result}))
+            _ => Err(RpcError::MethodNotFound),
+        }
     }
 
     async fn call(&self, tool: &Tool, arguments: &Value) -> Result<String, Failure> {
-        if tool.takes == Takes::Code {
-            let asked = arguments["code"].as_str().unwrap_or_default();
-            let code: Code = code(asked).map_err(|error| Failure::usage(error, None))?;
+        let names = arguments::validate(tool.takes, arguments)?;
+        if tool.name == EXPLAIN {
+            let code = code(&names.concat()).map_err(|error| Failure::usage(error, None))?;
             return Ok(explained(code));
         }
-        let nodes = match (tool.takes, &arguments["nodes"]) {
-            (Takes::Nodes, Value::Array(nodes)) => nodes
-                .iter()
-                .map(|node| node.as_str().map(str::to_owned))
-                .collect::<Option<Vec<_>>>()
-                .ok_or_else(|| Failure::usage("nodes are given by name", None))?,
-            (Takes::Nodes, Value::String(node)) => vec![node.clone()],
-            _ => Vec::new(),
-        };
-        let command = if nodes.is_empty() { tool.all } else { tool.some };
+        let command = if names.is_empty() { tool.all } else { tool.some };
         let files =
             self.source.filename.iter().flat_map(|file| ["-f".into(), OsString::from(file)]);
         let source: Vec<OsString> =
@@ -258,14 +245,14 @@ impl Server<'_> {
         let words = std::iter::once("gpustack-ha".into())
             .chain(command.iter().map(OsString::from))
             .chain(source.iter().cloned())
-            // `--` keeps node names supplied by the model from being parsed as flags.
+            // `--` keeps names supplied by the model from being parsed as flags.
             .chain(["--".into()])
-            .chain(nodes.iter().map(OsString::from));
+            .chain(names.iter().map(OsString::from));
         let line =
             Line::try_parse_from(words).map_err(|error| Failure::usage(error.to_string(), None))?;
         let page = line.question.page(self.connection).await?;
         let again = ["kubectl", "gpustack-ha"].into_iter().chain(command.iter().copied());
-        let again = again.chain(nodes.iter().map(String::as_str)).map(shell_quote);
+        let again = again.chain(names.iter().map(String::as_str)).map(shell_quote);
         let source = source.iter().map(|word| shell_quote(&word.to_string_lossy()));
         let again: Vec<String> = again.chain(source).chain(self.connection.repeat()).collect();
         Ok(brief::text(&page, WORDS, &again.join(" ")))

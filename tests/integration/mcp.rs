@@ -16,7 +16,8 @@ struct Client {
 }
 
 impl Client {
-    fn new(file: &str) -> Self {
+    /// Starts the server without a handshake.
+    fn start(file: &str) -> Self {
         let mut server = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
             .current_dir(env!("CARGO_MANIFEST_DIR"))
             .args(["mcp", "-f", file, "--complete"])
@@ -25,7 +26,11 @@ impl Client {
             .spawn()
             .unwrap();
         let (input, output) = (server.stdin.take().unwrap(), server.stdout.take().unwrap());
-        let mut client = Self { server, input, output: BufReader::new(output), said: 0 };
+        Self { server, input, output: BufReader::new(output), said: 0 }
+    }
+
+    fn new(file: &str) -> Self {
+        let mut client = Self::start(file);
         let asked = json!({"protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": {"name": "test", "version": "1"}});
         let begun = client.ask("initialize", &asked);
         assert_eq!(begun["result"]["protocolVersion"], "2025-06-18");
@@ -123,9 +128,122 @@ fn what_goes_wrong_is_told_and_the_session_goes_on() {
     fails("explain", json!({"code": "pdb-block-drain"}), "pdb-blocks-drain");
     let code = |answer: Value| answer["error"]["code"].as_i64();
     assert_eq!(code(client.ask("tools/call", &json!({"name": "drain"}))), Some(-32602));
-    assert_eq!(code(client.ask("server/discover", &json!({}))), Some(-32601));
+    assert_eq!(code(client.ask("prompts/list", &json!({}))), Some(-32601));
     client.send("{");
     assert_eq!(code(client.receive()), Some(-32700));
+    assert_eq!(client.ask("ping", &Value::Null)["result"], json!({}));
+    client.end();
+}
+
+/// Returns the parameters of a request that names its protocol version.
+fn versioned(version: &str, mut params: Value) -> Value {
+    params["_meta"] = json!({
+        "io.modelcontextprotocol/protocolVersion": version,
+        "io.modelcontextprotocol/clientCapabilities": {},
+    });
+    params
+}
+
+#[test]
+fn the_current_revision_needs_no_handshake() {
+    let mut client = Client::start(TIGHT);
+    let mut result = |method, params| client.ask(method, &versioned("2026-07-28", params));
+    let discovered = result("server/discover", json!({}))["result"].take();
+    let listed = result("tools/list", json!({}))["result"].take();
+    let call = json!({"name": "drain_preflight", "arguments": {"nodes": ["cp-3"]}});
+    let called = result("tools/call", call)["result"].take();
+    assert_eq!(discovered["supportedVersions"][0], "2026-07-28");
+    assert_eq!(discovered["capabilities"], json!({"tools": {}}));
+    assert_eq!(listed["tools"][0]["name"], "drain_preflight");
+    assert!(called["content"][0]["text"].as_str().unwrap().starts_with("SAFE"), "{called}");
+    for result in [&discovered, &listed, &called] {
+        assert_eq!(result["resultType"], "complete");
+        assert_eq!(result["_meta"]["io.modelcontextprotocol/serverInfo"]["name"], "gpustack-ha");
+    }
+    for result in [&discovered, &listed] {
+        assert!(result["ttlMs"].is_u64() && result["cacheScope"] == "public", "{result}");
+    }
+    assert!(called.get("ttlMs").is_none(), "a verdict must not be cached");
+    client.end();
+}
+
+#[test]
+fn an_unknown_or_incomplete_version_is_rejected() {
+    let mut client = Client::start(TIGHT);
+    let error = client.ask("tools/list", &versioned("2099-01-01", json!({})))["error"].take();
+    assert_eq!(error["code"], -32022);
+    assert_eq!(error["data"]["requested"], "2099-01-01");
+    assert_eq!(error["data"]["supported"][0], "2026-07-28");
+    let version_only = json!({"_meta": {"io.modelcontextprotocol/protocolVersion": "2026-07-28"}});
+    assert_eq!(client.ask("tools/list", &version_only)["error"]["code"], -32602);
+    assert_eq!(client.ask("server/discover", &json!({}))["error"]["code"], -32602);
+    // A handshake cannot select a revision that has none.
+    let opened = client.ask("initialize", &json!({"protocolVersion": "2026-07-28"}));
+    assert_eq!(opened["result"]["protocolVersion"], "2025-11-25");
+    client.end();
+}
+
+#[test]
+fn invalid_arguments_get_an_error_instead_of_another_answer() {
+    let mut client = Client::new(TIGHT);
+    for (tool, arguments, problem, example) in [
+        ("drain_preflight", json!({"node": "cp-3"}), "no argument `node`", r#"{"nodes": ["#),
+        ("drain_plan", json!({"nodes": ["cp-3"], "force": true}), "no argument `force`", "nodes"),
+        ("gpu", json!({"nodes": {"name": "cp-3"}}), "by name", "nodes"),
+        ("verify", json!({"nodes": ["cp-3"]}), "no argument `nodes`", "with {}"),
+        ("explain", json!({}), "`code` needs a string", r#"{"code": "#),
+    ] {
+        let (text, failed) = client.call(tool, &arguments);
+        assert!(failed && text.contains(problem) && text.contains(example), "{tool}: {text}");
+    }
+    let positional = json!({"name": "drain_preflight", "arguments": ["cp-3"]});
+    assert_eq!(client.ask("tools/call", &positional)["error"]["code"], -32602);
+    let (text, failed) = client.call("drain_preflight", &json!({"nodes": "cp-3"}));
+    assert!(!failed && text.starts_with("SAFE"), "{text}");
+    client.end();
+}
+
+#[test]
+fn a_batch_gets_one_response_for_each_request() {
+    let mut client = Client::new(TIGHT);
+    let ping = json!({"jsonrpc": "2.0", "id": "a", "method": "ping"});
+    let notification = json!({"jsonrpc": "2.0", "method": "notifications/cancelled"});
+    // Notifications alone get no response, so the next line answers the second batch.
+    client.send(&json!([notification]).to_string());
+    client.send(&json!([ping, notification, 7]).to_string());
+    let responses = client.receive();
+    assert_eq!(responses.as_array().unwrap().len(), 2);
+    assert_eq!(responses[0], json!({"jsonrpc": "2.0", "id": "a", "result": {}}));
+    assert_eq!(responses[1]["error"]["code"], -32600);
+    for batch in [Vec::new(), vec![ping; 101]] {
+        client.send(&json!(batch).to_string());
+        assert_eq!(client.receive()["error"]["message"], "a batch must have 1 to 100 messages");
+    }
+    client.end();
+}
+
+#[test]
+fn a_malformed_or_oversized_message_does_not_end_the_session() {
+    let mut client = Client::new(TIGHT);
+    let ping = r#"{"jsonrpc": "2.0", "id": 1, "method": "ping"}"#;
+    let largest = ping.to_owned() + &" ".repeat((4 << 20) - ping.len());
+    client.send(&largest);
+    assert_eq!(client.receive()["result"], json!({}));
+    client.send(&format!("{largest}{ping}"));
+    assert_eq!(client.receive()["error"]["message"], "a message can have at most 4 MiB");
+    let nested = "[".repeat(100_000);
+    for (line, code) in [
+        (&b"\xff\xfe"[..], -32700),
+        (nested.as_bytes(), -32700),
+        (b"\"ping\"", -32600),
+        (br#"{"jsonrpc": "2.0", "id": null, "method": "ping"}"#, -32600),
+        (br#"{"id": 1, "method": "ping"}"#, -32600),
+    ] {
+        client.input.write_all(line).unwrap();
+        // The blank line is ignored.
+        client.send("\n");
+        assert_eq!(client.receive()["error"]["code"], code);
+    }
     assert_eq!(client.ask("ping", &Value::Null)["result"], json!({}));
     client.end();
 }
