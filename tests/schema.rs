@@ -86,6 +86,7 @@ fn each(files: &[&str]) -> Value {
             ..Default::default()
         },
         flag_words: vec!["--ignore-daemonsets".to_owned()],
+        max_downtime: None,
         one_by_one: false,
         later: Vec::new(),
         by: DrainedBy::KUBECTL,

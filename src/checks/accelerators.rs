@@ -110,6 +110,7 @@ fn users(
         later: Vec::new(),
         by: DrainedBy::KUBECTL,
         accept: Vec::new(),
+        max_downtime: None,
         kubectl: kubectl.clone(),
         release: None,
         namespace: None,

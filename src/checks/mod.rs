@@ -6,6 +6,7 @@
 //! into one checklist. `assessed`, `budgets` and this file hold the shared helpers.
 
 pub mod accelerators;
+pub mod acceptance;
 pub mod assessed;
 pub mod budgets;
 pub mod control_plane;

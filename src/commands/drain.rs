@@ -14,7 +14,7 @@ use crate::cluster::signals::Signal;
 use crate::cluster::snapshot::Snapshot;
 use crate::commands::common::drain_flags::{KubectlDrainFlags, selector};
 use crate::commands::common::failure::Failure;
-use crate::commands::common::flags::{OutputFlags, accepted};
+use crate::commands::common::flags::{DowntimeFlags, OutputFlags, accepted};
 use crate::commands::common::nodes;
 use crate::commands::common::output::print;
 use crate::commands::reading;
@@ -75,6 +75,10 @@ pub struct DrainArgs {
     /// Give CODE or CODE=[NAMESPACE/]NAME, and separate several with commas.
     #[arg(long, value_name = "CODE[=NAME]", value_parser = accepted, value_delimiter = ',', help_heading = "Verdict")]
     pub accept: Vec<Accepted>,
+
+    /// The longest tolerated outage.
+    #[command(flatten)]
+    pub downtime: DowntimeFlags,
 
     /// How the answer is printed.
     #[command(flatten)]
@@ -251,6 +255,7 @@ impl Now {
             later: Vec::new(),
             by: DrainedBy::KUBECTL,
             accept: args.accept.clone(),
+            max_downtime: args.downtime.max_downtime,
             kubectl: kubectl::Kubectl::new(connection.repeat()),
             release: None,
             namespace: connection.namespace.clone(),

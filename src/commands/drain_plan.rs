@@ -27,7 +27,8 @@ use crate::commands::common::answer::{Given, Question};
 use crate::commands::common::drain_flags::{KubectlDrainFlags, selector};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{
-    FailOn, InstallFlags, OutputFlags, SourceFlags, WithFlags, accepted, verdict,
+    DowntimeFlags, FailOn, InstallFlags, OutputFlags, SourceFlags, WithFlags, accepted,
+    drain_verdict,
 };
 use crate::commands::common::rights::Rights;
 use crate::commands::common::{by, nodes};
@@ -61,8 +62,8 @@ pub struct DrainPlanArgs {
     #[command(flatten)]
     pub drain: KubectlDrainFlags,
 
-    /// Exit 1 on at-risk, unsafe or never
-    #[arg(long, value_parser = verdict(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
+    /// Exit 1 on at-risk, unsafe, blocked or never
+    #[arg(long, value_parser = drain_verdict(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
     pub fail_on: FailOn,
 
     /// Ignore these findings in the verdict
@@ -70,6 +71,10 @@ pub struct DrainPlanArgs {
     /// Separate several with commas.
     #[arg(long, value_name = "CODE[=NAME]", value_parser = accepted, value_delimiter = ',', help_heading = "Verdict")]
     pub accept: Vec<Accepted>,
+
+    /// The longest tolerated outage.
+    #[command(flatten)]
+    pub downtime: DowntimeFlags,
 
     /// Where the objects come from.
     #[command(flatten)]
@@ -163,6 +168,13 @@ impl Question for DrainPlanArgs {
         }
     }
 
+    fn is_blocked(document: &Planned) -> bool {
+        match document {
+            Planned::Plan(plan) => !plan.blocked.is_empty(),
+            Planned::Run(run) => run.drain.outcome.is_blocked(),
+        }
+    }
+
     fn rights(&self) -> Rights {
         whole::rights()
     }
@@ -199,6 +211,7 @@ impl Question for DrainPlanArgs {
             later: Vec::new(),
             by: DrainedBy::KUBECTL,
             accept: asked.accept.clone(),
+            max_downtime: self.downtime.max_downtime,
             kubectl,
             release: self.install.release.clone(),
             namespace: asked.namespace.clone(),

@@ -32,7 +32,8 @@ use crate::commands::common::answer::{Given, Question};
 use crate::commands::common::drain_flags::{KubectlDrainFlags, selector};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{
-    FailOn, InstallFlags, OutputFlags, RoutineFlags, SourceFlags, WithFlags, accepted,
+    DowntimeFlags, FailOn, InstallFlags, OutputFlags, RoutineFlags, SourceFlags, WithFlags,
+    accepted,
 };
 use crate::commands::common::rights::Rights;
 use crate::commands::common::{by, nodes, older_kubectl};
@@ -77,9 +78,10 @@ pub struct DrainPreflightArgs {
     #[command(flatten)]
     pub drain: KubectlDrainFlags,
 
-    /// Exit 1 on at-risk, unsafe, new or never
+    /// Exit 1 on at-risk, unsafe, blocked, new or never
     ///
-    /// With `unsafe`, a drain that may hang exits 0.
+    /// With `blocked`, only a drain that hangs, fails or is refused exits 1, even if that is only
+    /// possible. With `unsafe`, a drain that may hang exits 0.
     #[arg(long, value_enum, default_value_t = FailOn::AtRisk, value_name = "VERDICT", help_heading = "Verdict")]
     pub fail_on: FailOn,
 
@@ -88,6 +90,10 @@ pub struct DrainPreflightArgs {
     /// Separate several with commas.
     #[arg(long, value_name = "CODE[=NAME]", value_parser = accepted, value_delimiter = ',', help_heading = "Verdict")]
     pub accept: Vec<Accepted>,
+
+    /// The longest tolerated outage.
+    #[command(flatten)]
+    pub downtime: DowntimeFlags,
 
     /// What is done each day, with --each.
     #[command(flatten)]
@@ -227,6 +233,16 @@ impl Question for DrainPreflightArgs {
         }
     }
 
+    fn is_blocked(document: &Answered) -> bool {
+        match document {
+            Answered::Drain(drain) | Answered::Namespaces(drain) => {
+                drain.drain.outcome.is_blocked()
+            }
+            Answered::Each(each) => each.nodes.iter().any(|node| node.outcome.is_blocked()),
+            Answered::Run(run) => run.drain.outcome.is_blocked(),
+        }
+    }
+
     fn rights(&self) -> Rights {
         let tries = match self.drain.flags() {
             Ok(flags) if self.drain.asks_server() => reading::admission::rights(&flags),
@@ -287,6 +303,7 @@ impl Question for DrainPreflightArgs {
             later: Vec::new(),
             by: DrainedBy::KUBECTL,
             accept: asked.accept.clone(),
+            max_downtime: self.downtime.max_downtime,
             kubectl: asked.kubectl.clone().asking(self.question(&nodes)),
             release: self.install.release.clone(),
             namespace: asked.namespace.clone(),

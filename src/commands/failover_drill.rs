@@ -110,6 +110,7 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
         later: Vec::new(),
         by: DrainedBy::KUBECTL,
         accept: Vec::new(),
+        max_downtime: None,
         kubectl: kubectl::Kubectl::new(connection.repeat()),
         release: None,
         namespace: connection.namespace.clone(),

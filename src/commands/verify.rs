@@ -1,6 +1,6 @@
 //! `verify`: runs a checklist of whether GPUStack's control plane is highly available.
 
-use clap::{Args, value_parser};
+use clap::Args;
 
 use crate::checks::assessed::Request;
 use crate::checks::verify;
@@ -14,7 +14,7 @@ use crate::remediation::advice;
 
 use crate::commands::common::answer::{Given, Question, no_install};
 use crate::commands::common::failure::Failure;
-use crate::commands::common::flags::{FailOn, RoutineFlags, ViewFlags};
+use crate::commands::common::flags::{FailOn, RoutineFlags, ViewFlags, fail_on_except};
 use crate::commands::common::rights::Rights;
 use crate::commands::reading::views::{self, Wanted};
 
@@ -23,7 +23,7 @@ use crate::commands::reading::views::{self, Wanted};
 #[command(
     after_help = "Exit codes: 0 safe; 1 at-risk or unsafe (see --fail-on); 2 usage; 3 unknown, or \
         the cluster or a file cannot be read.",
-    mut_arg("fail_on", |arg| arg.value_parser(value_parser!(FailOn))),
+    mut_arg("fail_on", |arg| arg.value_parser(fail_on_except(&[FailOn::Blocked]))),
     mut_arg("since", |arg| arg.conflicts_with("watch")),
     mut_arg("metrics_to", |arg| arg.conflicts_with("watch")),
 )]

@@ -22,6 +22,11 @@ pub enum DrainOutcome {
 }
 
 impl DrainOutcome {
+    /// Returns whether the drain hangs, fails or is refused.
+    pub const fn is_blocked(self) -> bool {
+        matches!(self, Self::Refused | Self::Fails | Self::Hangs)
+    }
+
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Finishes => "finishes",

@@ -37,6 +37,7 @@ pub mod readiness;
 pub mod running;
 pub mod scheduling;
 pub mod selectors;
+pub mod startup;
 pub mod surge;
 #[cfg(test)]
 pub mod testing;

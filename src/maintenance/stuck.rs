@@ -108,6 +108,7 @@ fn request(node: &Node, hold: &Hold, asked: &Asked) -> Request {
         later: Vec::new(),
         by: DrainedBy::KUBECTL,
         accept: Vec::new(),
+        max_downtime: None,
         kubectl: asked.kubectl.clone(),
         release: None,
         namespace: asked.namespace.clone(),

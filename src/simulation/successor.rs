@@ -152,6 +152,7 @@ fn changes_in(trace: &Trace<'_>, state: &State<'_>) -> Changes {
             }
             (None, Some(candidate)) => {
                 let Candidate { pod: old, index, .. } = trace.model.candidates[candidate];
+                pod.status = PodStatus::replacing(old);
                 pod.metadata.namespace = old.metadata.namespace.clone();
                 // A StatefulSet pod keeps its name, which determines its ordinal and its claims.
                 let named_again =
@@ -173,7 +174,7 @@ fn changes_in(trace: &Trace<'_>, state: &State<'_>) -> Changes {
             (None, None) => continue,
         };
         let ready = state.ready(&trace.model, replacement);
-        pod.status = PodStatus::default();
+        pod.status = PodStatus::replacing(&pod);
         pod.status.phase = if node.is_empty() { "Pending" } else { "Running" }.to_owned().into();
         if ready {
             pod.status.conditions = is_ready.clone();

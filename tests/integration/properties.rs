@@ -104,6 +104,7 @@ fn ask(objects: &[Value], node: &str, force: bool, withheld: &[Kind]) -> Value {
             ..DrainFlags::default()
         },
         flag_words: Vec::new(),
+        max_downtime: None,
         one_by_one: false,
         later: Vec::new(),
         by: DrainedBy::KUBECTL,

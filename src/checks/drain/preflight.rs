@@ -2,9 +2,10 @@
 //! rows.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use crate::checks::assessed::{Told, header, sort, unknowns};
-use crate::checks::{control_plane, object};
+use crate::checks::{acceptance, control_plane, object};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::Accepted;
 use crate::document::drained_by::DrainedBy;
@@ -44,6 +45,8 @@ pub struct Request {
     pub by: DrainedBy,
     /// Findings that the user has accepted.
     pub accept: Vec<Accepted>,
+    /// The longest outage that the user tolerates.
+    pub max_downtime: Option<Duration>,
     /// Builder for kubectl commands with the user's connection flags.
     pub kubectl: Kubectl,
     /// Release name of the installation to look for.
@@ -177,13 +180,6 @@ pub fn judge_in_short(before: &Before<'_>, found: &Found<'_>, request: &Request)
     play_out(before, request, Effort::default(), |traces| Judged::new(traces, found, request))
 }
 
-/// Marks the findings that the user accepts.
-fn accept(request: &Request, findings: &mut [Finding]) {
-    for finding in findings {
-        finding.accepted = request.accept.iter().any(|accepted| accepted.covers(finding));
-    }
-}
-
 impl Judged {
     /// Runs the checks on each trace, one per set of assumptions, and combines the results.
     fn new(traces: &[Trace<'_>], found: &Found<'_>, request: &Request) -> Self {
@@ -194,7 +190,7 @@ impl Judged {
                 let mut findings: Vec<Finding> =
                     CHECKS.iter().copied().flatten().flat_map(|check| check(&context)).collect();
                 blame_for_the_drain(trace, &mut findings);
-                accept(request, &mut findings);
+                acceptance::mark(trace.model.snapshot, &request.accept, &mut findings);
                 findings
             })
             .collect();
@@ -220,9 +216,9 @@ impl Judged {
         let told = Told::of(&gaps, differ);
         let about = object("Node", "", request.nodes.first().map_or("", String::as_str));
         findings.extend(unknowns(&told, &about, &request.kubectl));
-        accept(request, &mut findings);
-        sort(&mut findings);
         let last = &traces[traces.len() - 1];
+        acceptance::mark(last.model.snapshot, &request.accept, &mut findings);
+        sort(&mut findings);
         // The first trace assumes that everything unknown is harmless.
         let provided = Provided::new(Told::conditions(&told, &evicted(last)), &parts[0])
             .filter(|_| Verdict::of(&findings) == Verdict::Unknown)

@@ -22,6 +22,9 @@ pub const SETS_REPLICAS: &str = "\"replicas\":";
 /// hand.
 pub const RELEASE: &str = "include.release.openshift.io/self-managed-high-availability";
 
+/// Finding codes that the owners of a workload or a namespace accept, separated by commas.
+pub const ACCEPT: &str = "gpustack-ha/accept";
+
 /// Annotations that a rule reads. Others are dropped: some hold whole manifests, with whatever
 /// these hold.
 const ANNOTATIONS: &[&str] = &[
@@ -34,6 +37,7 @@ const ANNOTATIONS: &[&str] = &[
     "cluster.x-k8s.io/cluster-namespace",
     "cluster.x-k8s.io/machine",
     "controller.kubernetes.io/pod-deletion-cost",
+    ACCEPT,
     "karpenter.sh/do-not-disrupt",
     APPLIED,
     RELEASE,

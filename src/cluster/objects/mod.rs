@@ -18,6 +18,7 @@ mod pod_spec;
 mod pods;
 mod services;
 mod slim;
+mod start_times;
 mod storage;
 mod volumes;
 mod workloads;
@@ -41,6 +42,7 @@ pub use nodes::*;
 pub use pod_spec::*;
 pub use pods::*;
 pub use services::*;
+pub use start_times::*;
 pub use storage::*;
 pub use volumes::*;
 pub use workloads::*;
@@ -74,7 +76,7 @@ pooled!(
     Vec<TopologySpreadConstraint>: shrink_to_fit,
     Vec<Volume>: shrink_to_fit,
     Vec<VolumeMount>: shrink_to_fit,
-    WrittenStatus,
+    SharedStatus,
 );
 
 /// Labels, annotations, node selectors: names to values.

@@ -158,7 +158,7 @@ slim! {
         protocol: String,
     }
 
-    /// A probe; only its network forms bind a meaning here.
+    /// A probe: its network target, if it has one, and its timing.
     struct Probe {
         /// HTTP request.
         http_get: Option<ProbeTarget>,
@@ -166,6 +166,11 @@ slim! {
         tcp_socket: Option<ProbeTarget>,
         /// gRPC health check.
         grpc: Option<ProbeTarget>,
+        initial_delay_seconds: i64,
+        /// Seconds between attempts; 0 means 10.
+        period_seconds: i64,
+        /// Failed attempts after which the kubelet gives up; 0 means 3.
+        failure_threshold: i64,
     }
 
     /// Where a probe connects to.

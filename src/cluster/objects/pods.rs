@@ -7,6 +7,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use crate::cluster::shared::Shared;
 
 use super::slim::slim;
+use super::start_times::{StartTimes, TimedConditions, TimedContainers};
 use super::{Meta, ObjectMeta, PodSpec, ResourceList, ResourceRequirements, Time};
 
 slim! {
@@ -19,8 +20,21 @@ slim! {
         status: WrittenStatus,
     }
 
-    /// What became of a pod.
+    /// A pod's status as it is written.
     struct WrittenStatus {
+        phase: Shared<String>,
+        conditions: TimedConditions,
+        container_statuses: TimedContainers,
+        init_container_statuses: TimedContainers,
+        nominated_node_name: Shared<String>,
+        pod_ip as "podIP": CompactString,
+        start_time: Time,
+        resources: Option<ResourceRequirements>,
+        allocated_resources: Shared<ResourceList>,
+    }
+
+    /// The part of a pod's status that many pods have in common.
+    struct SharedStatus {
         /// `Pending`, `Running`, `Succeeded`, `Failed` or `Unknown`.
         phase: Shared<String>,
         conditions: Shared<Vec<Condition>>,
@@ -30,10 +44,6 @@ slim! {
         init_container_statuses: Shared<Vec<ContainerStatus>>,
         /// Node the preemptor waits for.
         nominated_node_name: Shared<String>,
-        /// Address of the pod.
-        pod_ip as "podIP": CompactString,
-        /// When the kubelet took it up.
-        start_time: Time,
         /// Pod-level requests and limits that the runtime applies, while they may differ from the
         /// spec's by a resize in place.
         resources: Option<ResourceRequirements>,
@@ -161,35 +171,79 @@ pub struct PodStatus {
     pub pod_ip: CompactString,
     /// When the kubelet took it up.
     pub start_time: Time,
-    others: Shared<WrittenStatus>,
+    /// When it passed each stage of its start.
+    pub times: StartTimes,
+    others: Shared<SharedStatus>,
+}
+
+impl PodStatus {
+    /// Returns an empty status for a simulated replacement of `old`. It keeps the start times, so
+    /// that a later drain can still estimate how long the workload takes to start.
+    pub fn replacing(old: &Pod) -> Self {
+        let times = if old.status.restarted() { StartTimes::default() } else { old.status.times };
+        Self { times, ..Self::default() }
+    }
+
+    /// Returns whether any container has been restarted.
+    pub fn restarted(&self) -> bool {
+        let mut statuses = self.container_statuses.iter().chain(&self.init_container_statuses);
+        statuses.any(|status| status.restart_count > 0)
+    }
 }
 
 impl From<WrittenStatus> for PodStatus {
-    fn from(mut written: WrittenStatus) -> Self {
+    fn from(written: WrittenStatus) -> Self {
+        let containers_started = written.container_statuses.started;
         Self {
-            pod_ip: std::mem::take(&mut written.pod_ip),
-            start_time: std::mem::take(&mut written.start_time),
-            others: written.into(),
+            pod_ip: written.pod_ip,
+            start_time: written.start_time,
+            times: StartTimes { containers_started, ..written.conditions.times },
+            others: Shared::new(SharedStatus {
+                phase: written.phase,
+                conditions: written.conditions.list,
+                container_statuses: written.container_statuses.list,
+                init_container_statuses: written.init_container_statuses.list,
+                nominated_node_name: written.nominated_node_name,
+                resources: written.resources,
+                allocated_resources: written.allocated_resources,
+            }),
         }
     }
 }
 
 impl From<PodStatus> for WrittenStatus {
     fn from(held: PodStatus) -> Self {
-        Self { pod_ip: held.pod_ip, start_time: held.start_time, ..(*held.others).clone() }
+        let shared = (*held.others).clone();
+        Self {
+            phase: shared.phase,
+            conditions: TimedConditions { list: shared.conditions, times: held.times },
+            container_statuses: TimedContainers {
+                list: shared.container_statuses,
+                started: held.times.containers_started,
+            },
+            init_container_statuses: TimedContainers {
+                list: shared.init_container_statuses,
+                ..TimedContainers::default()
+            },
+            nominated_node_name: shared.nominated_node_name,
+            pod_ip: held.pod_ip,
+            start_time: held.start_time,
+            resources: shared.resources,
+            allocated_resources: shared.allocated_resources,
+        }
     }
 }
 
 impl std::ops::Deref for PodStatus {
-    type Target = WrittenStatus;
+    type Target = SharedStatus;
 
-    fn deref(&self) -> &WrittenStatus {
+    fn deref(&self) -> &SharedStatus {
         &self.others
     }
 }
 
 impl std::ops::DerefMut for PodStatus {
-    fn deref_mut(&mut self) -> &mut WrittenStatus {
+    fn deref_mut(&mut self) -> &mut SharedStatus {
         &mut self.others
     }
 }

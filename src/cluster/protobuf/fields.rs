@@ -132,6 +132,9 @@ messages! {
     }
     PROBE = Probe {
         1 "handler": Inline(&HANDLER),
+        2 "initialDelaySeconds": Number,
+        4 "periodSeconds": Number,
+        6 "failureThreshold": Number,
     }
     HANDLER = ProbeHandler {
         2 "httpGet": Object(&HTTP),
@@ -356,6 +359,7 @@ messages! {
     CONDITION = PodCondition {
         1 "type": Text,
         2 "status": Text,
+        4 "lastTransitionTime": Time,
         5 "reason": Text,
         6 "message": Text,
     }
@@ -369,6 +373,10 @@ messages! {
     }
     CONTAINER_STATE = ContainerState {
         1 "waiting": Object(&WAITING),
+        2 "running": Object(&RUNNING),
+    }
+    RUNNING = ContainerStateRunning {
+        1 "startedAt": Time,
     }
     WAITING = ContainerStateWaiting {
         1 "reason": Text,

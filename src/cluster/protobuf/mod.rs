@@ -214,6 +214,8 @@ impl<'de> Deserializer<'de> for Encoded<'de> {
                 let node = Encoded { value: Field::Text, payload: node };
                 visitor.visit_seq(SeqDeserializer::new([node, self].into_iter()))
             }
+            // Pass the list twice: for its shared part, and for the times that differ in each pod.
+            super::objects::TIMED => visitor.visit_seq(SeqDeserializer::new([self; 2].into_iter())),
             _ => self.deserialize_any(visitor),
         }
     }
@@ -286,6 +288,8 @@ fn write_cache_key(value: Field, bytes: &[u8], out: &mut Vec<u8>) -> Result<(), 
             value => value,
         };
         match (value, payload) {
+            // The times in a pod's status are not part of any shared value.
+            (Field::Time, _) if !std::ptr::eq(message, &raw const fields::META) => {}
             (Field::Message(message), Payload::Bytes(volume))
                 if std::ptr::eq(*message, &raw const fields::VOLUME)
                     && is_ignored_volume(volume)? => {}

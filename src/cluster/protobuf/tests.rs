@@ -5,7 +5,7 @@ use serde::Deserialize;
 use serde_json::{Value as Json, json};
 
 use super::encode;
-use super::fields::{ALL, POD};
+use super::fields::{ALL, CONDITION, POD};
 use super::{Field, Message, object};
 use crate::cluster::objects::Pod;
 
@@ -37,6 +37,14 @@ fn whole(message: &Message) -> Json {
             (Field::Inline(_), Json::Object(inner)) => fields.extend(inner),
             (_, json) => _ = fields.insert((*name).to_owned(), json),
         }
+    }
+    if message.name == "PodStatus" {
+        let condition = |kind| {
+            let mut condition = whole(&CONDITION);
+            (condition["type"], condition["status"]) = (json!(kind), json!("True"));
+            condition
+        };
+        fields["conditions"] = json!(["PodScheduled", "ContainersReady", "Ready"].map(condition));
     }
     if message.name == "PodSpec" {
         fields.insert("nodeName".to_owned(), json!("n1"));
@@ -73,7 +81,7 @@ fn a_pod_is_the_same_in_both_encodings() {
         let other = match leaf {
             Json::Number(_) => json!(8),
             Json::Bool(_) => json!(false),
-            _ if place.ends_with("Timestamp") || place.ends_with("Time") => {
+            _ if ["Timestamp", "Time", "At"].iter().any(|end| place.ends_with(end)) => {
                 json!("2026-01-02T10:00:00Z")
             }
             _ => json!("In"),
@@ -120,13 +128,7 @@ fn no_field_of_a_pod_is_missing_in_the_tables() {
     }
     let missing: Vec<_> = unset.difference(&set).collect();
     // These fields are either stored outside the shared spec or always dropped.
-    let outside = [
-        "ObjectMeta.name",
-        "ObjectMeta.namespace",
-        "PodSpec.node_name",
-        "WrittenStatus.pod_ip",
-        "WrittenStatus.start_time",
-    ];
+    let outside = ["ObjectMeta.name", "ObjectMeta.namespace", "PodSpec.node_name"];
     let dropped = ["ObjectMeta.creation_timestamp", "ObjectMeta.managed_fields", "ObjectMeta.uid"];
     assert_eq!(
         missing.into_iter().map(String::as_str).collect::<BTreeSet<_>>(),

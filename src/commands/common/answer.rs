@@ -10,7 +10,7 @@ use crate::cluster::input_error::InputError;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{NotRead, Reason, Snapshot};
 use crate::document::accepted::Accepted;
-use crate::document::finding::Verdict;
+use crate::document::finding::{Finding, Severity, Verdict};
 use crate::document::kubectl::Kubectl;
 use crate::gpustack::install::{self, Found};
 use crate::gpustack::serving;
@@ -80,6 +80,11 @@ pub trait Question {
         false
     }
 
+    /// Returns whether the operation may hang, fail or be refused, for `--fail-on blocked`.
+    fn is_blocked(_document: &Self::Document) -> bool {
+        false
+    }
+
     /// Validates the arguments before the snapshot is read.
     fn refuse(&self, _connection: &ConnectionFlags) -> impl Future<Output = Result<(), Failure>> {
         async { Ok(()) }
@@ -134,6 +139,9 @@ pub async fn run<Q: Question>(question: &Q, connection: &ConnectionFlags) -> Res
         metrics::deliver(&document, Q::NAME, target).await?;
     }
     let mut exit = exit(verdict, given.fail_on);
+    if given.fail_on == Some(FailOn::Blocked) {
+        exit = blocked_exit(Q::is_blocked(&document), verdict, document.findings());
+    }
     match given.since {
         Some(file) => {
             let (changes, open) = since::changes(question, connection, &request, &document, file)?;
@@ -183,6 +191,18 @@ pub fn exit(verdict: Verdict, fail_on: Option<FailOn>) -> u8 {
         (Verdict::Unknown, _) => 3,
         (_, Some(FailOn::Never)) => 0,
         (Verdict::Unsafe, Some(_)) | (Verdict::AtRisk, Some(FailOn::AtRisk)) => 1,
+        _ => 0,
+    }
+}
+
+/// Returns the exit code for `--fail-on blocked`. An outage makes the verdict `unsafe` whatever
+/// else is unknown, so the findings decide whether a blocked drain can be ruled out.
+fn blocked_exit(blocked: bool, verdict: Verdict, findings: Option<&[Finding]>) -> u8 {
+    let mut findings = findings.into_iter().flatten();
+    match verdict {
+        Verdict::Unknown => 3,
+        _ if blocked => 1,
+        _ if findings.any(|finding| finding.severity == Severity::Unknown) => 3,
         _ => 0,
     }
 }

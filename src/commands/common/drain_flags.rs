@@ -136,6 +136,6 @@ pub fn selector(text: &str) -> Result<LabelSelector, String> {
     selectors::parse(text).map_err(|error| error.to_string())
 }
 
-fn duration(text: &str) -> Result<Duration, String> {
+pub(super) fn duration(text: &str) -> Result<Duration, String> {
     go_duration(text).ok_or_else(|| format!("`{text}` is not a duration such as 30s, 5m or 1h30m"))
 }

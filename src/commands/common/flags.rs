@@ -1,6 +1,7 @@
 //! Flags shared by several commands.
 
 use std::path::PathBuf;
+use std::time::Duration;
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueEnum};
@@ -9,6 +10,7 @@ use crate::document::accepted::Accepted;
 use crate::document::codes::Code;
 
 use crate::commands::common::answer::Given;
+use crate::commands::common::drain_flags::duration;
 
 /// Where the objects come from, besides a live cluster.
 #[derive(Args, Clone, Debug, Default)]
@@ -119,17 +121,40 @@ pub enum FailOn {
     AtRisk,
     /// `unsafe` alone.
     Unsafe,
+    /// A drain that hangs, fails or is refused, certainly or possibly.
+    Blocked,
     /// Whatever is new since the answer that --since names.
     New,
     /// None: it exits 0 whenever it could answer.
     Never,
 }
 
-/// Returns the `--fail-on` parser for commands without `--since`, which rejects `new`.
+/// Returns the `--fail-on` parser for commands that predict no drain and have no `--since`.
 pub fn verdict() -> impl TypedValueParser<Value = FailOn> {
-    let verdicts = FailOn::value_variants().iter().filter(|value| **value != FailOn::New);
-    PossibleValuesParser::new(verdicts.filter_map(FailOn::to_possible_value))
+    fail_on_except(&[FailOn::New, FailOn::Blocked])
+}
+
+/// Returns the `--fail-on` parser for commands that predict a drain and have no `--since`.
+pub fn drain_verdict() -> impl TypedValueParser<Value = FailOn> {
+    fail_on_except(&[FailOn::New])
+}
+
+/// Returns a `--fail-on` parser that rejects the given values.
+pub fn fail_on_except(rejected: &'static [FailOn]) -> impl TypedValueParser<Value = FailOn> {
+    let values = FailOn::value_variants().iter().filter(|value| !rejected.contains(value));
+    PossibleValuesParser::new(values.filter_map(FailOn::to_possible_value))
         .map(|word| FailOn::from_str(&word, false).unwrap_or(FailOn::AtRisk))
+}
+
+/// The flag that tolerates short outages.
+#[derive(Args, Clone, Copy, Debug, Default)]
+pub struct DowntimeFlags {
+    /// Tolerate outages up to this long, such as 1m
+    ///
+    /// A workload's outage that ends by itself within this time is only an info. Lost data, a lost
+    /// quorum and an outage of unknown duration still count.
+    #[arg(long, value_parser = duration, value_name = "DURATION", help_heading = "Verdict")]
+    pub max_downtime: Option<Duration>,
 }
 
 /// What a daily check needs.

@@ -136,6 +136,7 @@ mod tests {
             later: Vec::new(),
             by: DrainedBy::KUBECTL,
             accept: Vec::new(),
+            max_downtime: None,
             kubectl: Kubectl::default(),
             release: None,
             namespace: None,

@@ -59,6 +59,7 @@ fn request(nodes: &[String]) -> Request {
         later: Vec::new(),
         by: DrainedBy::KUBECTL,
         accept: Vec::new(),
+        max_downtime: None,
         kubectl: Kubectl::new(Vec::new()),
         release: None,
         namespace: None,

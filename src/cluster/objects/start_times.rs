@@ -1,0 +1,243 @@
+//! The times at which a pod passed the stages of its start.
+//!
+//! The API writes them inside the conditions and container statuses. Those lists are otherwise
+//! equal in many pods and are interned, so the times are split off when a pod is read, and put back
+//! when it is written.
+
+use std::fmt;
+use std::marker::PhantomData;
+use std::num::NonZeroU32;
+
+use compact_str::CompactString;
+use jiff::Timestamp;
+use serde::de::{SeqAccess, Visitor};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+use crate::cluster::shared::Shared;
+
+use super::slim::slim;
+use super::{
+    Condition, ContainerState, ContainerStatus, ContainerWaiting, ResourceList,
+    ResourceRequirements, Time,
+};
+
+/// The newtype name by which the protobuf reader recognizes a list with times in it.
+pub const TIMED: &str = "Timed";
+
+/// Seconds since the Unix epoch, in four bytes because every pod has several.
+pub type Second = Option<NonZeroU32>;
+
+/// When a pod last passed each stage of its start. A stage that it has not passed has no time.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct StartTimes {
+    pub scheduled: Second,
+    /// When the last of its containers started.
+    pub containers_started: Second,
+    pub containers_ready: Second,
+    pub ready: Second,
+}
+
+impl StartTimes {
+    fn of_condition(&mut self, kind: &str) -> Option<&mut Second> {
+        match kind {
+            "PodScheduled" => Some(&mut self.scheduled),
+            "ContainersReady" => Some(&mut self.containers_ready),
+            "Ready" => Some(&mut self.ready),
+            _ => None,
+        }
+    }
+
+    fn record(&mut self, kind: &str, status: &str, time: Time) {
+        if let Some(stage) = self.of_condition(kind).filter(|_| status == "True") {
+            *stage = to_second(time);
+        }
+    }
+}
+
+fn to_second(time: Time) -> Second {
+    NonZeroU32::new(u32::try_from(time.get()?.as_second()).ok()?)
+}
+
+fn to_time(second: Second) -> Time {
+    let time = second.and_then(|second| Timestamp::from_second(second.get().into()).ok());
+    time.map(Time::from).unwrap_or_default()
+}
+
+slim! {
+    /// A pod's condition as it is written.
+    struct WrittenCondition {
+        kind as "type": Shared<String>,
+        status: Shared<String>,
+        reason: Shared<String>,
+        message: Shared<String>,
+        last_transition_time: Time,
+    }
+
+    /// The fields of a condition that are needed to record its time.
+    struct ConditionTime {
+        kind as "type": CompactString,
+        status: CompactString,
+        last_transition_time: Time,
+    }
+
+    /// A container's status as it is written.
+    struct WrittenContainer {
+        name: String,
+        ready: bool,
+        restart_count: i64,
+        state: WrittenState,
+        resources: Option<ResourceRequirements>,
+        allocated_resources: Shared<ResourceList>,
+    }
+
+    /// The fields of a container's status that are needed to record its time.
+    struct ContainerTime {
+        state: WrittenState,
+    }
+
+    /// A container's state as it is written.
+    struct WrittenState {
+        waiting: Option<ContainerWaiting>,
+        running: ContainerRunning,
+    }
+
+    /// The state of a running container.
+    struct ContainerRunning {
+        started_at: Time,
+    }
+}
+
+/// A pod's conditions, and their times.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct TimedConditions {
+    pub list: Shared<Vec<Condition>>,
+    pub times: StartTimes,
+}
+
+/// A pod's container statuses, and the time at which the last container started.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct TimedContainers {
+    pub list: Shared<Vec<ContainerStatus>>,
+    pub started: Second,
+}
+
+/// A list that is split into a shared part and times.
+trait TimedList: Sized {
+    /// Reads the list in one pass, from JSON or YAML.
+    fn from_text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error>;
+
+    /// Reads the list from protobuf, which passes it twice so that the decode cache can supply the
+    /// shared part.
+    fn from_protobuf<'de, A: SeqAccess<'de>>(passes: A) -> Result<Self, A::Error>;
+}
+
+impl TimedList for TimedConditions {
+    fn from_text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let written = Vec::<WrittenCondition>::deserialize(deserializer)?;
+        let mut times = StartTimes::default();
+        let mut list = Vec::with_capacity(written.len());
+        for WrittenCondition { kind, status, reason, message, last_transition_time } in written {
+            times.record(&kind, &status, last_transition_time);
+            list.push(Condition { kind, status, reason, message });
+        }
+        Ok(Self { list: list.into(), times })
+    }
+
+    fn from_protobuf<'de, A: SeqAccess<'de>>(mut passes: A) -> Result<Self, A::Error> {
+        let list = passes.next_element()?.unwrap_or_default();
+        let mut times = StartTimes::default();
+        for condition in passes.next_element::<Vec<ConditionTime>>()?.unwrap_or_default() {
+            times.record(&condition.kind, &condition.status, condition.last_transition_time);
+        }
+        Ok(Self { list, times })
+    }
+}
+
+fn last_start<'a>(states: impl Iterator<Item = &'a WrittenState>) -> Second {
+    states.filter_map(|state| to_second(state.running.started_at)).max()
+}
+
+impl TimedList for TimedContainers {
+    fn from_text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let written = Vec::<WrittenContainer>::deserialize(deserializer)?;
+        let started = last_start(written.iter().map(|container| &container.state));
+        let list = written.into_iter().map(|container| ContainerStatus {
+            name: container.name,
+            ready: container.ready,
+            restart_count: container.restart_count,
+            state: ContainerState { waiting: container.state.waiting },
+            resources: container.resources,
+            allocated_resources: container.allocated_resources,
+        });
+        Ok(Self { list: Shared::new(list.collect()), started })
+    }
+
+    fn from_protobuf<'de, A: SeqAccess<'de>>(mut passes: A) -> Result<Self, A::Error> {
+        let list = passes.next_element()?.unwrap_or_default();
+        let times: Vec<ContainerTime> = passes.next_element()?.unwrap_or_default();
+        Ok(Self { list, started: last_start(times.iter().map(|container| &container.state)) })
+    }
+}
+
+struct TimedVisitor<T>(PhantomData<T>);
+
+impl<'de, T: TimedList> Visitor<'de> for TimedVisitor<T> {
+    type Value = T;
+
+    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("a sequence")
+    }
+
+    fn visit_newtype_struct<D: Deserializer<'de>>(self, deserializer: D) -> Result<T, D::Error> {
+        T::from_text(deserializer)
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, passes: A) -> Result<T, A::Error> {
+        T::from_protobuf(passes)
+    }
+}
+
+impl<'de> Deserialize<'de> for TimedConditions {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_newtype_struct(TIMED, TimedVisitor(PhantomData))
+    }
+}
+
+impl<'de> Deserialize<'de> for TimedContainers {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_newtype_struct(TIMED, TimedVisitor(PhantomData))
+    }
+}
+
+impl Serialize for TimedConditions {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut times = self.times;
+        serializer.collect_seq(self.list.iter().cloned().map(|condition| WrittenCondition {
+            last_transition_time: to_time(times.of_condition(&condition.kind).and_then(|at| *at)),
+            kind: condition.kind,
+            status: condition.status,
+            reason: condition.reason,
+            message: condition.message,
+        }))
+    }
+}
+
+impl Serialize for TimedContainers {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(self.list.iter().cloned().map(|container| {
+            // A container that waits is not running.
+            let started = self.started.filter(|_| container.state.waiting.is_none());
+            WrittenContainer {
+                name: container.name,
+                ready: container.ready,
+                restart_count: container.restart_count,
+                state: WrittenState {
+                    waiting: container.state.waiting,
+                    running: ContainerRunning { started_at: to_time(started) },
+                },
+                resources: container.resources,
+                allocated_resources: container.allocated_resources,
+            }
+        }))
+    }
+}

@@ -1,0 +1,225 @@
+//! Estimates how long a new pod takes from scheduling to Ready, from how long its peers took.
+//!
+//! A condition records only its last transition (`pkg/kubelet/status/status_manager.go`,
+//! updateLastTransitionTime). After a container restart or a failed readiness probe, the time of
+//! the first start is lost, so such pods are no evidence. A restart shows in `restartCount`. A
+//! failed probe leaves no trace in the pod, and is recognized by a wait for Ready that is longer
+//! than the probes allow, or much longer than that of the other pods.
+
+use crate::cluster::objects::{Container, Pod, PodSpec, Probe, Second};
+
+/// The longest believable time from scheduling to the start of the containers. It covers image
+/// pulls and init containers that download a model.
+const MAX_PREPARATION: u32 = 2 * 3600;
+
+/// The longest believable wait for Ready of a container without a startup probe.
+const MAX_WARM_UP: u32 = 30 * 60;
+
+/// The longest believable wait for Ready after a startup probe has passed, or for a readiness gate.
+const MAX_SETTLING: u32 = 5 * 60;
+
+/// Seconds that the controller, the scheduler and the kubelet may add. Times in a status are also
+/// truncated to whole seconds.
+const REACTION: u32 = 6;
+
+/// The default `terminationGracePeriodSeconds`.
+const DEFAULT_GRACE: u32 = 30;
+
+/// Seconds in which a process is assumed to exit on SIGTERM if its grace period was not raised.
+const PROMPT_EXIT: u32 = 2;
+
+/// The range of seconds that a new pod is expected to take from scheduling to Ready.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Startup {
+    pub least: u32,
+    pub most: u32,
+}
+
+/// The first start of one pod, in seconds.
+#[derive(Clone, Copy)]
+struct Sample {
+    /// From scheduling to Ready.
+    total: u32,
+    /// From the start of the containers to Ready. A later flap inflates only this part.
+    warm_up: u32,
+}
+
+/// Estimates the start of a new pod from the pods of the same workload. Returns `None` if none of
+/// them shows how long its first start took.
+pub fn estimate<'a>(pods: impl IntoIterator<Item = &'a Pod>) -> Option<Startup> {
+    let mut samples: Vec<Sample> = pods.into_iter().filter_map(sample).collect();
+    samples.sort_by_key(|sample| sample.warm_up);
+    let typical = samples.get(samples.len().checked_sub(1)? / 2)?.warm_up;
+    let limit = typical.saturating_mul(3).saturating_add(MAX_SETTLING);
+    let believable = samples.iter().filter(|sample| sample.warm_up <= limit);
+    let totals = believable.map(|sample| sample.total);
+    let (fastest, slowest) = (totals.clone().min()?, totals.max()?);
+    Some(Startup {
+        least: (fastest - fastest / 5).saturating_sub(REACTION / 2),
+        most: slowest.saturating_add(slowest / 5 + REACTION),
+    })
+}
+
+/// Returns the seconds to allow for a pod to terminate. The cluster keeps no record of that, so a
+/// raised grace period is taken as the sign of a slow shutdown.
+pub fn shutdown(spec: &PodSpec) -> u32 {
+    match spec.termination_grace_period_seconds.map_or(DEFAULT_GRACE, seconds) {
+        grace if grace > DEFAULT_GRACE => grace,
+        grace => grace.min(PROMPT_EXIT),
+    }
+}
+
+fn sample(pod: &Pod) -> Option<Sample> {
+    if pod.status.restarted() {
+        return None;
+    }
+    let times = pod.status.times;
+    let scheduled = times.scheduled.or_else(|| taken_up(pod))?.get();
+    // The clocks of the scheduler and the kubelet can differ slightly.
+    let started = times.containers_started.map_or(scheduled, |at| at.get().max(scheduled));
+    let ready = times.ready?.get();
+    // When a node stops responding, Ready flaps but ContainersReady does not
+    // (`pkg/controller/util/node/controller_utils.go`, MarkPodsNotReady).
+    let containers_ready = times.containers_ready.map_or(ready, |at| at.get().min(ready));
+    let ready = if pod.spec.readiness_gates.is_empty() { containers_ready } else { ready };
+    let preparation = started - scheduled;
+    if ready.saturating_add(REACTION) < scheduled
+        || preparation > MAX_PREPARATION
+        || ready - containers_ready > MAX_SETTLING
+    {
+        return None;
+    }
+    let limit = pod.spec.containers.iter().map(max_warm_up).max().unwrap_or(MAX_WARM_UP);
+    let warm_up = match ready.saturating_sub(started) {
+        warm_up if warm_up <= limit => warm_up,
+        _ if times.containers_started.is_some() && is_ready_once_started(&pod.spec) => 0,
+        _ => return None,
+    };
+    Some(Sample { total: preparation.saturating_add(warm_up), warm_up })
+}
+
+/// Returns when the kubelet first saw the pod.
+fn taken_up(pod: &Pod) -> Second {
+    u32::try_from(pod.status.start_time.get()?.as_second()).ok()?.try_into().ok()
+}
+
+/// Returns whether nothing delays Ready once the containers run
+/// (`pkg/kubelet/prober/prober_manager.go`, UpdatePodStatus).
+fn is_ready_once_started(spec: &PodSpec) -> bool {
+    let mut containers = spec.containers.iter().chain(&spec.init_containers);
+    spec.readiness_gates.is_empty()
+        && containers.all(|it| it.readiness_probe.is_none() && it.startup_probe.is_none())
+}
+
+/// Returns the longest believable time from a container's start to Ready.
+fn max_warm_up(container: &Container) -> u32 {
+    let delays = container.readiness_probe.iter().chain(container.liveness_probe.iter());
+    let delay = delays.map(|probe| seconds(probe.initial_delay_seconds)).max().unwrap_or(0);
+    let start = (*container.startup_probe).as_ref().map(time_allowed);
+    start.map_or(MAX_WARM_UP, |start| start.saturating_add(MAX_SETTLING)).saturating_add(delay)
+}
+
+/// Returns the time after which the kubelet restarts a container whose startup probe still fails.
+fn time_allowed(probe: &Probe) -> u32 {
+    let or_default = |value, default| if value > 0 { seconds(value) } else { default };
+    or_default(probe.period_seconds, 10)
+        .saturating_mul(or_default(probe.failure_threshold, 3))
+        .saturating_add(seconds(probe.initial_delay_seconds))
+}
+
+fn seconds(value: i64) -> u32 {
+    u32::try_from(value.max(0)).unwrap_or(u32::MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use jiff::Timestamp;
+    use serde_json::{Value, json};
+
+    use super::*;
+    use crate::cluster::objects::from_json;
+
+    const DAY: i64 = 86_400;
+
+    fn at(seconds: i64) -> String {
+        Timestamp::from_second(1_800_000_000 + seconds).unwrap().to_string()
+    }
+
+    /// Builds a pod with a readiness probe that was scheduled at time 0.
+    fn pod(started: i64, containers_ready: i64, ready: i64) -> Value {
+        let conditions = [
+            ("PodScheduled", 0),
+            ("ContainersReady", containers_ready),
+            ("Ready", ready),
+        ]
+        .map(
+            |(kind, time)| json!({"type": kind, "status": "True", "lastTransitionTime": at(time)}),
+        );
+        json!({
+            "spec": {"containers": [{"name": "main", "readinessProbe": {"periodSeconds": 5}}]},
+            "status": {
+                "conditions": conditions,
+                "containerStatuses": [{"name": "main", "state": {"running": {"startedAt": at(started)}}}],
+            },
+        })
+    }
+
+    fn range(pods: &[Value]) -> Option<(u32, u32)> {
+        let pods: Vec<Pod> = pods.iter().map(|pod| from_json(pod).unwrap()).collect();
+        estimate(&pods).map(|startup| (startup.least, startup.most))
+    }
+
+    #[test]
+    fn the_range_spans_all_pods_with_a_margin() {
+        assert_eq!(range(&[pod(3, 660, 660)]), Some((525, 798)));
+        assert_eq!(range(&[pod(3, 20, 20), pod(90, 100, 100)]), Some((13, 126)));
+        assert_eq!(range(&[]), None);
+        assert_eq!(range(&[json!({})]), None);
+    }
+
+    #[test]
+    fn a_later_flap_does_not_inflate_the_estimate() {
+        let normal = range(&[pod(3, 20, 20)]);
+        assert_eq!(range(&[pod(3, 20, DAY)]), normal, "the node stopped responding");
+        assert_eq!(range(&[pod(3, 20, 20), pod(3, 900, 900)]), normal, "a peer was much faster");
+        assert_eq!(range(&[pod(3, DAY, DAY)]), None, "the probe failed");
+        let mut unprobed = pod(20, DAY, DAY);
+        unprobed["spec"]["containers"][0]["readinessProbe"] = Value::Null;
+        assert_eq!(range(&[unprobed]), normal);
+    }
+
+    #[test]
+    fn a_startup_probe_bounds_the_believable_wait() {
+        let probed = |failures: i64, ready: i64| {
+            let mut pod = pod(0, ready, ready);
+            pod["spec"]["containers"][0]["startupProbe"] = json!({"failureThreshold": failures});
+            range(&[pod])
+        };
+        assert_eq!(probed(6, 900), None);
+        assert_eq!(probed(360, 3000), Some((2397, 3606)));
+    }
+
+    #[test]
+    fn a_restarted_pod_is_no_evidence() {
+        let mut restarted = pod(600, 610, 610);
+        restarted["status"]["containerStatuses"][0]["restartCount"] = json!(1);
+        assert_eq!(range(&[restarted.clone()]), None);
+        assert_eq!(range(&[restarted, pod(3, 20, 20)]), range(&[pod(3, 20, 20)]));
+    }
+
+    #[test]
+    fn a_readiness_gate_counts() {
+        let mut gated = pod(3, 20, 100);
+        gated["spec"]["readinessGates"] = json!([{"conditionType": "example.org/registered"}]);
+        assert_eq!(range(&[gated]), range(&[pod(3, 100, 100)]));
+    }
+
+    #[test]
+    fn times_survive_writing_and_do_not_prevent_sharing() {
+        let [one, other]: [Pod; 2] =
+            [pod(3, 20, 21), pod(4, 30, 31)].map(|pod| from_json(&pod).unwrap());
+        assert_eq!(from_json::<Pod>(&one).unwrap(), one);
+        assert_ne!(one.status.times, other.status.times);
+        assert!(std::ptr::eq(&raw const *one.status, &raw const *other.status));
+    }
+}
