@@ -16,11 +16,13 @@ use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::gap::Gap;
 use crate::document::kubectl::Kubectl;
-use crate::document::preflight::ReplacementOutcome;
+use crate::document::preflight::{EvictionRow, ReplacementOutcome};
 use crate::gpustack::accelerators::is_accelerator;
 use crate::gpustack::models;
 use crate::kubernetes::drain::DrainFlags;
-use crate::kubernetes::scheduling::{NodeState, Placement, requests};
+use crate::kubernetes::scheduling::{
+    Decision, Incoming, NodeState, Placement, decide_on, requests,
+};
 use crate::kubernetes::workloads;
 use crate::simulation::before::Before;
 
@@ -116,6 +118,8 @@ fn users(
         namespace: None,
     };
     let fates = preflight::evictions(before, &question);
+    // Why the scheduler rejects nodes that have enough free accelerators, by workload.
+    let mut obstacles: BTreeMap<(String, String), String> = BTreeMap::new();
     // Each row is paired with the number of its pods that fit nowhere else.
     let mut rows: BTreeMap<(String, String, String), (AcceleratorWorkload, usize)> =
         BTreeMap::new();
@@ -132,6 +136,9 @@ fn users(
             Some(ReplacementOutcome::Pending | ReplacementOutcome::NotCreated) => "no",
             _ => "perhaps",
         };
+        if let Some(why) = fate.and_then(|row| other_obstacle(before, (pod, row), &asks)) {
+            obstacles.insert((namespace.to_owned(), owner.clone()), why);
+        }
         let (row, short) =
             rows.entry((namespace.to_owned(), kind.clone(), owner.clone())).or_insert_with(|| {
                 let row = AcceleratorWorkload {
@@ -162,23 +169,65 @@ fn users(
         let finds = if *short > 1 && *short < row.pods { "find" } else { "finds" };
         let wants: Vec<String> =
             row.asks.iter().map(|(name, count)| format!("{count} {name}")).collect();
-        let item = finding(
-            Code::GpuCapacityShort,
-            Severity::AtRisk,
-            Certainty::Certain,
-            object(&row.kind, &row.namespace, &row.name),
-            format!("without {node}, {who} {finds} no other node with {}", wants.join(", ")),
-        )
-        .on(node)
-        .shown_by(elsewhere(snapshot, node, &row.asks))
-        .so(row.ends.clone())
-        .fix(
-            Remedy::new("keep that many free on another node, or plan for the outage")
-                .command(kubectl.line(["get", "pods", "-n", &row.namespace, "-o", "wide"])),
-        );
+        let wants = wants.join(", ");
+        let (message, remedy) = match obstacles.get(&(row.namespace.clone(), row.name.clone())) {
+            Some(why) => (
+                format!("without {node}, {who} {finds} no other node. {wants} is free on {why}"),
+                "add a node that it can use, or plan for the outage",
+            ),
+            None => (
+                format!("without {node}, {who} {finds} no other node with {wants}"),
+                "keep that many free on another node, or plan for the outage",
+            ),
+        };
+        let object = object(&row.kind, &row.namespace, &row.name);
+        let item =
+            finding(Code::GpuCapacityShort, Severity::AtRisk, Certainty::Certain, object, message)
+                .on(node)
+                .shown_by(elsewhere(snapshot, node, &row.asks))
+                .so(row.ends.clone())
+                .fix(Remedy::new(remedy).command(kubectl.line([
+                    "get",
+                    "pods",
+                    "-n",
+                    &row.namespace,
+                    "-o",
+                    "wide",
+                ])));
         found.push(item);
     }
     rows.into_values().map(|(row, _)| row).collect()
+}
+
+/// Names a node that has the accelerators free, with the scheduler's reason for rejecting it.
+fn other_obstacle(
+    before: &Before<'_>,
+    (pod, row): (&Pod, &EvictionRow),
+    asks: &BTreeMap<String, i64>,
+) -> Option<String> {
+    row.replacement.reasons.iter().find_map(|reason| {
+        let mut others = reason.nodes.iter().filter(|name| **name != row.node);
+        let name = others.find(|name| rejects_despite_room(&before.placement, name, pod, asks))?;
+        Some(format!("{name}, but the scheduler rejects it: {}", reason.reason))
+    })
+}
+
+/// Returns whether the node has the accelerators free, but rejects the pod even before any other
+/// replacement is placed.
+fn rejects_despite_room(
+    placement: &Placement<'_>,
+    node: &str,
+    pod: &Pod,
+    asks: &BTreeMap<String, i64>,
+) -> bool {
+    let Some(id) = placement.index(node) else { return false };
+    let node = placement.node(id);
+    matches!(decide_on(placement, &Incoming::of(pod), id), Decision::Refused(_))
+        && !asks.is_empty()
+        && asks.iter().all(|(name, count)| {
+            let (used, allocatable) = node.usage(name);
+            allocatable - used >= *count
+        })
 }
 
 /// Describes the free accelerators on other nodes, most first. They are not summed, because a pod

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use crate::catalog::operators;
 use crate::cluster::objects::{Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
@@ -48,10 +49,11 @@ pub fn line(kubectl: &Kubectl, verb: &str, budget: &PodDisruptionBudget, rest: &
 pub type Grade = (Severity, Certainty);
 
 /// Builds a `pdb-status-uncomputable` finding. `keep` is the `minAvailable` to suggest so that the
-/// PDB allows an eviction.
+/// PDB allows an eviction, and `pod` is one that it blocks.
 pub fn uncomputable(
+    snapshot: &Snapshot,
     kubectl: &Kubectl,
-    budget: &PodDisruptionBudget,
+    (budget, pod): (&PodDisruptionBudget, Option<&Pod>),
     (severity, certainty): Grade,
     why: &str,
     keep: i64,
@@ -59,15 +61,20 @@ pub fn uncomputable(
     let name = &budget.metadata.name;
     let message = format!("PDB {name} allows no eviction, as its status cannot be computed");
     let patch = format!(r#"{{"spec":{{"maxUnavailable":null,"minAvailable":{keep}}}}}"#);
-    about(budget, Code::PdbStatusUncomputable, severity, certainty, message)
-        .shown_by(vec![demand(budget), why.to_owned()])
-        .so("a drain hangs on any node that runs one of its pods")
-        .fix(Remedy::new(format!("give PDB {name} an integer minAvailable:")).command(line(
+    let guard = operators::of_budget(snapshot, budget).filter(operators::Guard::guards_work);
+    let remedy = match guard.zip(pod).and_then(|(guard, pod)| guard.steps(pod).into_iter().next()) {
+        Some(step) => super::drain::operators::remedy(kubectl, step),
+        None => Remedy::new(format!("give PDB {name} an integer minAvailable:")).command(line(
             kubectl,
             "patch",
             budget,
             &["--type=merge", "-p", &patch],
-        )))
+        )),
+    };
+    about(budget, Code::PdbStatusUncomputable, severity, certainty, message)
+        .shown_by(vec![demand(budget), why.to_owned()])
+        .so("a drain hangs on any node that runs one of its pods")
+        .fix(remedy)
 }
 
 /// Builds a `pdb-overlap` finding. `names` must hold at least two PDBs.

@@ -126,7 +126,7 @@ impl InferredControllers {
             }),
             Kind::Job => self.jobs.push(Job {
                 metadata: controller_meta(first, name, None),
-                spec: JobSpec { parallelism: Some(count.max(1)), template, ..JobSpec::default() },
+                spec: JobSpec { parallelism: Some(count), template, ..JobSpec::default() },
                 ..Job::default()
             }),
             _ => {}

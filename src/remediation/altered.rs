@@ -376,10 +376,8 @@ fn with_budgets(snapshot: &Snapshot, changes: &[Change]) -> Result<Option<Snapsh
         });
         for change in about {
             let guard = operators::of_budget(snapshot, budget);
-            if let Some(guard) = guard.filter(operators::Guard::written_back) {
-                let operator = guard.operator().unwrap_or("its operator");
-                let name = &budget.metadata.name;
-                return Err(vec![(change.clone(), format!("{operator} writes PDB {name} back"))]);
+            if let Some(why) = guard.and_then(|guard| guard.forbids_change()) {
+                return Err(vec![(change.clone(), why)]);
             }
             if let Some(program) = operators::writes_budget_back(budget) {
                 let name = &budget.metadata.name;

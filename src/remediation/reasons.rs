@@ -3,6 +3,7 @@
 use super::WorkloadKey;
 use super::problem::Problem;
 use super::search::{Judged, Search};
+use crate::catalog::operators;
 use crate::document::finding::{Finding, Severity};
 use crate::document::hindrance::Hindrance;
 
@@ -29,6 +30,11 @@ fn reason(search: &Search<'_>, judged: &Judged, problem: &Problem) -> Option<Hin
         Problem::Refused(flag) => format!("kubectl asks for {flag}"),
         Problem::Slow => "pods may take longer to stop than --timeout allows".to_owned(),
         Problem::Model => "GPUStack serves a model from the node".to_owned(),
+        Problem::Stays { namespace, budgets, .. }
+            if let Some(why) = guarded_work(search, namespace, budgets) =>
+        {
+            why
+        }
         Problem::Stays { workload: Some(workload), .. } | Problem::Down(workload, _) => {
             if let Some(why) = cannot_scale(search, workload) {
                 return Some(Hindrance { workloads: vec![workload.name.clone()], why });
@@ -41,6 +47,14 @@ fn reason(search: &Search<'_>, judged: &Judged, problem: &Problem) -> Option<Hin
         Problem::Returns(_) => return None,
     };
     Some(why.into())
+}
+
+/// Returns why one of the PDBs must not be loosened, if it protects work in progress.
+fn guarded_work(search: &Search<'_>, namespace: &str, budgets: &[String]) -> Option<String> {
+    let snapshot = search.clusters.base;
+    let budgets = budgets.iter().filter_map(|name| snapshot.budgets.find(namespace, name));
+    let mut guards = budgets.filter_map(|budget| operators::of_budget(snapshot, budget));
+    guards.find(operators::Guard::guards_work)?.forbids_change()
 }
 
 fn cannot_scale(search: &Search<'_>, workload: &WorkloadKey) -> Option<String> {

@@ -42,10 +42,13 @@ pub fn of_budget_over<'a>(
     let owner = above.iter().rev().find(|owner| owners::custom(owner));
     let theirs = !pods.is_empty()
         && pods.iter().all(|pod| pod.metadata.controller().is_some_and(owners::custom));
-    if known.is_none() && owner.is_none() && (!theirs || by_a_chart(budget)) {
+    let info = pods.first().and_then(|pod| pods::of_pod(snapshot, pod));
+    let by_user = !theirs
+        || by_a_chart(budget)
+        || info.as_ref().is_some_and(OperatorInfo::creates_no_budgets);
+    if known.is_none() && owner.is_none() && by_user {
         return None;
     }
-    let info = pods.first().and_then(|pod| pods::of_pod(snapshot, pod));
     let owning_resource = match owner {
         Some(owner) => {
             Some(OwningResource::new(owner, &budget.metadata.namespace, pods::resource(owner)))
@@ -155,6 +158,22 @@ impl<'a> Guard<'a> {
     /// remedy.
     pub fn written_back(&self) -> bool {
         !self.known.is_some_and(|entry| entry.kept)
+    }
+
+    /// Returns whether the PDB protects work in progress.
+    pub fn guards_work(&self) -> bool {
+        self.known.is_some_and(|entry| !entry.guards.is_empty())
+    }
+
+    /// Explains why advice must not change the PDB, or returns `None` if it may.
+    pub fn forbids_change(&self) -> Option<String> {
+        let name = &self.budget.metadata.name;
+        match self.known.map_or("", |entry| entry.guards) {
+            "" => self.written_back().then(|| {
+                format!("{} writes PDB {name} back", self.operator().unwrap_or("its operator"))
+            }),
+            work => Some(format!("PDB {name} guards {work}")),
+        }
     }
 
     /// Returns at least one remedy for a pod that the PDB blocks, best first. Remedies change the

@@ -260,6 +260,9 @@ pub struct Budget {
     pub unless: &'static str,
     /// Whether manual changes to the PDB persist.
     pub kept: bool,
+    /// The work in progress that an eviction would end, if the PDB exists to protect it. Advice
+    /// never loosens such a PDB.
+    pub guards: &'static str,
     /// Remedies, best first.
     pub advice: &'static [Advice],
 }
@@ -274,6 +277,7 @@ impl Budget {
         does: "does nothing about it during a drain",
         unless: "not all of its pods are Ready, or it never allows one",
         kept: false,
+        guards: "",
         advice: &[],
     };
 

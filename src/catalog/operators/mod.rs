@@ -13,7 +13,7 @@
 //! reported as the usual case with a caveat.
 //!
 //! Projects whose pods and PDBs follow the standard Kubernetes rules have no entry: cert-manager,
-//! Cilium, Istio, Knative, Kyverno, Gatekeeper, KServe, Linkerd, OpenEBS. Pod creation webhooks are
+//! Cilium, Istio, Knative, Kyverno, Gatekeeper, Linkerd, OpenEBS. Pod creation webhooks are
 //! read from the cluster.
 
 mod budgets;
@@ -59,6 +59,7 @@ pub static OPERATORS: &[&Operator] = &[
     &storage::MINIO,
     &platform::KUBEVIRT,
     &platform::LEADER_WORKER_SET,
+    &platform::KSERVE,
     &platform::KUBERAY,
     &platform::VAULT,
     &platform::KRUISE,
@@ -77,6 +78,7 @@ pub static OPERATORS: &[&Operator] = &[
     &work::ACTIONS_RUNNERS,
     &work::JENKINS,
     &work::GITLAB,
+    &work::AGONES,
 ];
 
 /// Returns the custom resource that reconciles an object. A workload that has one must not be

@@ -106,6 +106,27 @@ pub(super) const LEADER_WORKER_SET: Operator = Operator {
     ..Operator::PLAIN
 };
 
+/// kserve/kserve: `pkg/apis/serving/v1beta1/component.go`,
+/// `pkg/controller/v1beta1/inferenceservice/reconcilers/hpa/hpa_reconciler.go`. Each component has
+/// its own `minReplicas`, which KServe copies to the Deployment and its autoscaler.
+pub(super) const KSERVE: Operator = Operator {
+    name: "KServe",
+    pods: &[Pods {
+        maker: Maker::Kubernetes(&[("apps", "ReplicaSet")]),
+        resources: &[Resource {
+            group: "serving.kserve.io",
+            kind: "InferenceService",
+            argument: "inferenceservice",
+        }],
+        labels: &[("serving.kserve.io/inferenceservice", "")],
+        named: "serving.kserve.io/inferenceservice",
+        alone: "the model does not answer until a new pod has loaded it",
+        replicas: Replicas::Field("minReplicas"),
+        ..Pods::STATEFUL
+    }],
+    ..Operator::PLAIN
+};
+
 const RAY_CLUSTER: Resource =
     Resource { group: "ray.io", kind: "RayCluster", argument: "raycluster" };
 
@@ -147,7 +168,7 @@ pub(super) const VAULT: Operator = Operator {
         loss: "it restarts sealed",
         alone: "no secrets are served until it is back and unsealed, by hand or by an auto-unseal",
         advice: &[Advice::always(
-            "unseal it when it is back, before the next node",
+            "unseal {pod} when it is back, before the next node",
             "kubectl exec -ti {pod} -n {namespace} -- vault operator unseal",
         )],
         ..Pods::STATEFUL

@@ -263,6 +263,11 @@ impl<'a> OperatorInfo<'a> {
         Some(groups.len())
     }
 
+    /// Returns whether the catalog lists the operator without any PDB.
+    pub(super) fn creates_no_budgets(&self) -> bool {
+        self.known.is_some_and(|(operator, _)| operator.budgets.is_empty())
+    }
+
     /// Returns whether the operator is in the catalog.
     pub fn is_known(&self) -> bool {
         self.known.is_some()

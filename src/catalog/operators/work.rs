@@ -252,3 +252,36 @@ pub(super) const GITLAB: Operator = Operator {
     budgets: &[Budget { selects: &[("job.runner.gitlab.com/pod", "")], ..ENDS_WITH_THE_WORK }],
     ..Operator::PLAIN
 };
+
+const GAME_SERVER: Resource =
+    Resource { group: "agones.dev", kind: "GameServer", argument: "gameserver" };
+
+/// An idle game server never ends by itself, but its Fleet replaces it when it is deleted.
+const AFTER_THE_GAMES: Advice = Advice::always(
+    "cordon {node}, delete its GameServers that are not Allocated, and wait until the games on \
+        the others have ended",
+    "kubectl get gameservers -n {namespace}",
+);
+
+/// googleforgames/agones: `install/helm/agones/templates/pdb.yaml`,
+/// `site/content/en/docs/Advanced/controlling-disruption.md`. The chart installs the PDB, which
+/// selects every game server with `eviction.safe: Never`, the default.
+pub(super) const AGONES: Operator = Operator {
+    name: "Agones",
+    pods: &[Pods {
+        resources: &[GAME_SERVER],
+        recreation: Recreation::Perhaps,
+        loses_work: true,
+        advice: &[AFTER_THE_GAMES],
+        ..Pods::OWNED.losing("the game that runs on it ends")
+    }],
+    budgets: &[Budget {
+        resources: &[GAME_SERVER],
+        selects: &[("agones.dev/safe-to-evict", "false")],
+        unless: "a GameServer with eviction.safe: Never runs on the node",
+        guards: "running games, which an eviction would end",
+        advice: &[AFTER_THE_GAMES],
+        ..Budget::PLAIN
+    }],
+    ..Operator::PLAIN
+};

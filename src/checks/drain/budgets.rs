@@ -87,9 +87,10 @@ fn blocking_budget(context: &Context<'_>, index: BudgetId, entry: &Budget<'_>) -
     let best = at_best(context, index);
     if let Some(Status::Failed(why)) = &best {
         let keep = count(entry.others.iter().filter(|pod| pod.healthy).count());
+        let blocked = (budget, Some(first_refused(context, &refused)));
+        let (snapshot, grade) = (context.snapshot, (severity, certainty));
         return Some(
-            budgets::uncomputable(context.kubectl, budget, (severity, certainty), why, keep)
-                .on(node),
+            budgets::uncomputable(snapshot, context.kubectl, blocked, grade, why, keep).on(node),
         );
     }
     let never = best.is_some_and(|best| best.allowed() == 0);
@@ -424,9 +425,14 @@ fn stale(context: &Context<'_>) -> Vec<Finding> {
     trace
         .model
         .budgets
-        .iter()
-        .filter(|entry| !entry.unread && entry.first.stale && !trace.model.flags.disable_eviction)
-        .map(|entry| budgets::stale(context.kubectl, entry.budget, Certainty::Possible))
+        .with_ids()
+        .filter(|(_, entry)| {
+            !entry.unread && entry.first.stale && !trace.model.flags.disable_eviction
+        })
+        // A failed sync leaves `observedGeneration` behind (`pkg/controller/disruption/disruption.go`,
+        // failSafe). Waiting does not help then, and `blocking` reports the cause.
+        .filter(|(id, _)| !matches!(at_best(context, *id), Some(Status::Failed(_))))
+        .map(|(_, entry)| budgets::stale(context.kubectl, entry.budget, Certainty::Possible))
         .collect()
 }
 

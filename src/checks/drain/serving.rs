@@ -173,6 +173,10 @@ fn when(context: &Context<'_>, loss: &Loss) -> String {
         Until::Already => "before the drain either".to_owned(),
         Until::ReplacementReady => "until a replacement is Ready".to_owned(),
         Until::Uncordon => context.by.until_back(THE_NODE),
+        // Whether a terminating backend still admits its replacement is a race.
+        Until::Never if loss.gap == Outcomes::Always && !loss.same => {
+            "for a while, at worst until you fix it".to_owned()
+        }
         Until::Never => "until you fix it".to_owned(),
     }
 }

@@ -456,7 +456,14 @@ pub fn uncomputable(facts: &Facts<'_>) -> Vec<Finding> {
         let keep = largest_useful_min_available(review);
         Some(of_release(
             review,
-            budgets::uncomputable(facts.kubectl, review.budget, UNSAFE, why, keep),
+            budgets::uncomputable(
+                facts.snapshot,
+                facts.kubectl,
+                (review.budget, review.pods().next()),
+                UNSAFE,
+                why,
+                keep,
+            ),
         ))
     })
 }
@@ -487,7 +494,9 @@ pub fn overlap(facts: &Facts<'_>) -> Vec<Finding> {
 /// Reports PDBs whose status is older than their spec.
 pub fn stale(facts: &Facts<'_>) -> Vec<Finding> {
     checked(facts, |review| {
-        review.stale.then(|| budgets::stale(facts.kubectl, review.budget, Certainty::Certain))
+        // A failed sync leaves `observedGeneration` behind, and `uncomputable` reports that.
+        let stale = review.stale && !matches!(review.ever, Ever::Uncomputable(_));
+        stale.then(|| budgets::stale(facts.kubectl, review.budget, Certainty::Certain))
     })
 }
 
