@@ -109,9 +109,10 @@ impl Followed<'_> {
         println!("{}", serde_json::to_string_pretty(way).expect("JSON"));
         let specs = self.specs();
         let over = AtomicBool::new(false);
-        let (ran, back, down) = std::thread::scope(|scope| {
+        let limits = pod_limits(self.api);
+        let (ran, back, (down, doubled)) = std::thread::scope(|scope| {
             let kubeconfig = self.cluster.kubeconfig.as_path();
-            let watch = scope.spawn(|| down_until(&Api::new(kubeconfig), &over));
+            let watch = scope.spawn(|| watch_until(&Api::new(kubeconfig), &limits, &over));
             let ran = self.run(strings(&way["before"]).chain([text(way, "/drainCommand")]));
             let back = self.run(strings(&way["after"]));
             // What is scaled down ends a moment later.
@@ -129,10 +130,14 @@ impl Followed<'_> {
         for workload in &down {
             let (kind, name) = workload.split_once('/').expect("kind/namespace/name");
             let name = name.rsplit('/').next().expect("a name");
-            let kind = kind.to_lowercase();
-            if !named.iter().any(|named| named.starts_with(&format!("{kind} {name} "))) {
+            let start = format!("{kind} {name} ").to_lowercase();
+            let is_named = named.iter().any(|named| named.to_lowercase().starts_with(&start));
+            if !(is_named || kind == "Job" && has_finding(&document, kind, name)) {
                 problems.push(format!("{workload} went down, which was not named: {named:?}"));
             }
+        }
+        for workload in doubled {
+            problems.push(format!("{workload} got an extra pod without evidence"));
         }
         if let Err(why) = back {
             problems.push(format!("putting back: {why}"));
@@ -169,7 +174,9 @@ impl Followed<'_> {
         // Without a question nothing is done that leaves something down.
         let harm = as_now["ways"][0]["verdict"] == "unsafe";
         let command = text(&as_now, "/ways/0/drainCommand");
-        let by_hand = by_hand || command.contains("--skip-wait");
+        let uncordons =
+            strings(&as_now["ways"][0]["before"]).any(|line| line.contains(" uncordon "));
+        let by_hand = by_hand || uncordons || command.contains("--skip-wait");
         if by_hand || !certain || harm || text(way, "/drainCommand").contains("&&") {
             return;
         }
@@ -268,13 +275,61 @@ impl Followed<'_> {
     }
 }
 
-/// The workloads that had a Ready pod and then none, until it is over.
-fn down_until(api: &Api, over: &AtomicBool) -> BTreeSet<String> {
+fn has_finding(document: &Value, kind: &str, name: &str) -> bool {
+    let mut findings = document["findings"].as_array().into_iter().flatten();
+    findings.any(|finding| finding["object"]["kind"] == kind && finding["object"]["name"] == name)
+}
+
+/// Returns the largest number of pods for each workload whose spec gives no evidence that it
+/// tolerates more. This restates the rule instead of asking the code under test.
+fn pod_limits(api: &Api) -> BTreeMap<String, usize> {
+    let scalers = api.list("/apis/autoscaling/v2/horizontalpodautoscalers");
+    let running = pod_counts(api);
+    let mut limits = BTreeMap::new();
+    for (kind, path) in [("Deployment", "deployments"), ("StatefulSet", "statefulsets")] {
+        for object in api.list(&format!("/apis/apps/v1/{path}")) {
+            let name = text(&object, "/metadata/name");
+            let replicas = object["spec"]["replicas"].as_u64().unwrap_or(1);
+            let autoscaled = scalers.iter().any(|it| text(it, "/spec/scaleTargetRef/name") == name);
+            let ours = namespace(&object) == "gpustack-system";
+            if kind == "Deployment" && (replicas > 1 || autoscaled || ours) {
+                continue;
+            }
+            let surge = &object["spec"]["strategy"]["rollingUpdate"]["maxSurge"];
+            let surges = !surge.is_null() && *surge != 0 && *surge != "0%";
+            let key = format!("{kind}/{}/{name}", namespace(&object));
+            let wanted = usize::try_from(replicas).expect("a small number") + usize::from(surges);
+            limits.insert(key.clone(), wanted.max(running.get(&key).copied().unwrap_or(0)));
+        }
+    }
+    limits
+}
+
+/// Counts the pods of each workload that are neither finished nor terminating.
+fn pod_counts(api: &Api) -> BTreeMap<String, usize> {
+    let sets = api.watched("/apis/apps/v1/replicasets");
+    let mut counts = BTreeMap::new();
+    for pod in api.watched("/api/v1/pods").iter().filter(|pod| quiet::active(pod)) {
+        *counts.entry(observed::owner(pod, &sets)).or_default() += 1;
+    }
+    counts
+}
+
+/// Watches the cluster until `over` is set. Returns the workloads that lost their last Ready pod,
+/// and those that exceeded their limit of pods.
+fn watch_until(
+    api: &Api,
+    limits: &BTreeMap<String, usize>,
+    over: &AtomicBool,
+) -> (BTreeSet<String>, BTreeSet<String>) {
+    let mut doubled = BTreeSet::new();
     let before = ready(api);
     let mut down = BTreeSet::new();
     let mut missing: BTreeMap<String, Instant> = BTreeMap::new();
     while !over.load(Ordering::Relaxed) {
         std::thread::sleep(Duration::from_millis(200));
+        let exceeds = |(key, pods): &(String, usize)| limits.get(key).is_some_and(|it| pods > it);
+        doubled.extend(pod_counts(api).into_iter().filter(exceeds).map(|(key, _)| key));
         let now = ready(api);
         for workload in before.difference(&now) {
             missing.entry(workload.clone()).or_insert_with(Instant::now);
@@ -284,16 +339,16 @@ fn down_until(api: &Api, over: &AtomicBool) -> BTreeSet<String> {
         let gone = missing.iter().filter(|(_, since)| since.elapsed().as_millis() > 500);
         down.extend(gone.map(|(workload, _)| workload.clone()));
     }
-    down
+    (down, doubled)
 }
 
-/// The workloads with a Ready pod, but for Jobs and bare pods.
+/// Returns the workloads with a Ready pod, apart from bare pods.
 fn ready(api: &Api) -> BTreeSet<String> {
     let sets = api.watched("/apis/apps/v1/replicasets");
     let pods = api.watched("/api/v1/pods");
     let ready = pods.iter().filter(|pod| quiet::active(pod) && condition(pod, "Ready"));
     let owners = ready.map(|pod| observed::owner(pod, &sets));
-    owners.filter(|owner| !owner.starts_with("Job/") && !owner.starts_with("Pod/")).collect()
+    owners.filter(|owner| !owner.starts_with("Pod/")).collect()
 }
 
 fn strings(list: &Value) -> impl Iterator<Item = &str> {
