@@ -119,6 +119,16 @@ pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, F
     };
     // With `--yes`, the user never gets to confirm the downtime that the remediation leaves.
     let way = way.filter(|way| !args.yes || way.verdict != Verdict::Unsafe);
+    if args.yes
+        && let Some(node) = way.as_ref().and_then(WayOut::uncordoned_node)
+    {
+        report.because = Some(format!(
+            "the advice uncordons {node}, which somebody may be repairing. Check that and \
+                uncordon it yourself, or run without --yes"
+        ));
+        print(&report, &args.output)?;
+        return Ok(1);
+    }
     if report.because.is_some() && way.is_none() {
         print(&report, &args.output)?;
         return Ok(if now.document.verdict == Verdict::Unknown { 3 } else { 1 });

@@ -21,6 +21,7 @@ use crate::gpustack::install::Found;
 use crate::maintenance::drain_plan;
 use crate::maintenance::drainer_run::{self, Asked};
 use crate::remediation;
+use crate::remediation::step::StepAdvice;
 use crate::render::page::{Page, Report};
 
 use crate::commands::common::answer::{Given, Question};
@@ -224,9 +225,10 @@ impl Question for DrainPlanArgs {
             let verdict = document.verdict;
             return Ok((Planned::Run(Box::new(document)), verdict));
         }
-        let mut document =
-            drain_plan::assess(snapshot, &request, self.max_unavailable.unwrap_or(1));
-        if self.output.output.shows_ways() {
+        let advises = self.output.output.shows_ways();
+        let most = self.max_unavailable.unwrap_or(1);
+        let mut document = drain_plan::assess(snapshot, &request, most, StepAdvice::new(advises));
+        if advises {
             remediation::add_to_plan(&mut document, snapshot, found, &request);
         }
         document.other_drainers = by::others(snapshot, found, &request, self.by);

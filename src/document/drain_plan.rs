@@ -82,6 +82,13 @@ pub struct PlanStep {
     pub commands: Vec<String>,
     /// Commands that wait until the evicted workloads are Ready again.
     pub waits: Vec<String>,
+    /// A simulated plan that avoids some outages of this step by restarts or extra replicas;
+    /// absent if none helps or none was searched for. `verdict` and `commands` do not include it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub plan: Option<Way>,
+    /// The findings above `info` that are expected when this step runs, with its plan if it has one.
+    #[serde(skip)]
+    pub expected: Vec<(Code, ObjectRef)>,
     /// Whether the other etcd members must be checked first.
     #[serde(skip)]
     pub asks_members: bool,

@@ -295,6 +295,12 @@ impl Finding {
         self.severity > Severity::Info && !self.accepted
     }
 
+    /// Returns the code and object of each finding that counts against the verdict.
+    pub fn counted(findings: &[Self]) -> Vec<(Code, ObjectRef)> {
+        let counting = findings.iter().filter(|finding| finding.counts());
+        counting.map(|finding| (finding.code, finding.object.clone())).collect()
+    }
+
     /// The one that decides the verdict.
     pub fn deciding(findings: &[Self]) -> Option<&Self> {
         let open = findings.iter().filter(|finding| finding.counts());

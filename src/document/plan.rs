@@ -6,7 +6,7 @@ use serde::{Serialize, Serializer};
 use crate::document::action::{Action, Command};
 use crate::document::codes::Code;
 use crate::document::downtime::Downtime;
-use crate::document::finding::{Certainty, Finding, Severity, Verdict};
+use crate::document::finding::{Certainty, Finding, ObjectRef, Severity, Verdict};
 use crate::document::kubectl::Kubectl;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::DrainPreflight;
@@ -59,7 +59,7 @@ pub fn what_to_do(way: &Way) -> String {
 /// The drain as it was asked for.
 pub fn plain(doc: &DrainPreflight) -> Way {
     Way {
-        in_turn: doc.uncordon.is_none(),
+        with_pauses: doc.drain_with_pauses.clone(),
         after: Command::all(&Kubectl::default(), doc.uncordon.clone().map(Action::Shell)),
         ..Way::of(doc.drain_command.clone(), doc.drain.outcome, doc.drain.certainty, doc.verdict)
     }
@@ -86,6 +86,11 @@ impl Way {
         self.before.iter().filter(|command| !command.is_manual()).count() + 1
     }
 
+    /// Returns the drain command for a person to run.
+    pub fn attended_drain(&self) -> &String {
+        self.with_pauses.as_ref().unwrap_or(&self.drain_command)
+    }
+
     /// A drain without any change.
     pub fn of(
         drain_command: String,
@@ -101,7 +106,8 @@ impl Way {
             as_it_is: false,
             restarted: Vec::new(),
             in_two_parts: false,
-            in_turn: false,
+            with_pauses: None,
+            remaining: Vec::new(),
             dry_run: false,
             delete_node: None,
             before: Vec::new(),
@@ -140,9 +146,12 @@ pub struct Way {
     /// Whether a drain of other pods comes before it.
     #[serde(skip)]
     pub in_two_parts: bool,
-    /// Whether its command drains and uncordons one node after the other.
+    /// The drain command with a pause for the work on each node, if it uncordons them itself.
     #[serde(skip)]
-    pub in_turn: bool,
+    pub with_pauses: Option<String>,
+    /// The findings above `info` that remain with this plan.
+    #[serde(skip)]
+    pub remaining: Vec<(Code, ObjectRef)>,
     /// Whether the last command before the drain is a dry run of it, which may fail.
     #[serde(skip)]
     pub dry_run: bool,

@@ -437,6 +437,9 @@ pub struct DrainPreflight {
     pub reboot: Reboot,
     /// The command that the verdict applies to.
     pub drain_command: String,
+    /// The drain command with a pause for the work on each node, if it uncordons them itself.
+    #[serde(skip)]
+    pub drain_with_pauses: Option<String>,
     /// Command that uncordons the nodes; `None` if the drain command uncordons each in turn.
     #[serde(skip)]
     pub uncordon: Option<String>,

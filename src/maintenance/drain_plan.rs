@@ -24,12 +24,14 @@ use crate::document::drain_plan::{
 use crate::document::finding::{Certainty, Finding, NotAssessed, Severity, Verdict};
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
+use crate::document::plan::Way;
 use crate::document::preflight::{DrainPreflight, EvictionRow, WorkloadLoss};
 use crate::document::provided::Provided;
 use crate::gpustack::install::{self, Found};
 use crate::kubernetes::drain::{self, Filtered};
 use crate::kubernetes::leases::{self, HolderForm};
 use crate::kubernetes::{control_plane, workloads};
+use crate::remediation::step::StepAdvice;
 use crate::simulation::before::Before;
 use crate::simulation::successor::{self, Changes};
 
@@ -40,8 +42,14 @@ use crate::checks::drain::preflight::{self, Request, Wanted};
 /// Maximum number of nodes for which `fewest_moves` refines the order.
 const FEW: usize = 50;
 
-/// Plans the drains, taking at most `most` nodes out of service at a time.
-pub fn assess(snapshot: &Snapshot, request: &Request, most: usize) -> DrainPlan {
+/// Plans the drains, taking at most `most` nodes out of service at a time. `advice` limits the
+/// search for restarts and extra replicas that avoid a step's outages.
+pub fn assess(
+    snapshot: &Snapshot,
+    request: &Request,
+    most: usize,
+    mut advice: StepAdvice,
+) -> DrainPlan {
     let clusters = Arena::new();
     let now = Before::new(snapshot);
     let mut planner = Planner {
@@ -94,7 +102,8 @@ pub fn assess(snapshot: &Snapshot, request: &Request, most: usize) -> DrainPlan 
             }
             not_assessed.extend(together.not_assessed.iter().cloned());
             open.extend(together.header.provided.clone());
-            steps.push(planner.step(steps.len() + 1, nodes, &together));
+            let plan = advice.plan(&together, planner.now.snapshot(), &planner.found, request);
+            steps.push(planner.step(steps.len() + 1, nodes, &together, plan));
             if let Some(changes) = after {
                 planner.now = changes.make(planner.now, &clusters);
             }
@@ -197,7 +206,13 @@ impl Planner<'_> {
         (document, after)
     }
 
-    fn step(&self, number: usize, nodes: Vec<String>, document: &DrainPreflight) -> PlanStep {
+    fn step(
+        &self,
+        number: usize,
+        nodes: Vec<String>,
+        document: &DrainPreflight,
+        plan: Option<Way>,
+    ) -> PlanStep {
         let kubectl = &self.request.kubectl;
         let back =
             document.losses.iter().filter(|loss| loss.after.least < loss.after_uncordon.most);
@@ -224,6 +239,11 @@ impl Planner<'_> {
             asks_members: self.may_spare_a_member
                 && nodes.iter().any(|node| control_plane::may_belong(self.now.snapshot(), node)),
             commands: vec![document.drain_command.clone(), uncordon],
+            expected: plan.as_ref().map_or_else(
+                || Finding::counted(&document.findings),
+                |plan| plan.remaining.clone(),
+            ),
+            plan,
             waits: in_turn::waits(
                 kubectl,
                 &nodes,

@@ -9,6 +9,7 @@
 //!   StatefulSet's PDB.
 //! - `commands` builds the commands to run before the drain and after the maintenance, `in_words`
 //!   summarizes them, and `lasting` suggests Helm values that make the fix permanent.
+//! - `step` searches for the restarts and extra replicas of one step of `drain-plan`.
 //! - `operator` builds a fallback plan for PDBs that an operator owns, and `reasons` explains why
 //!   no plan exists.
 //! - `what_if` applies kubectl commands to a snapshot. `advice` uses it to verify the commands that
@@ -29,6 +30,7 @@ mod reasons;
 mod replicas;
 mod restart;
 mod search;
+pub mod step;
 mod tolerations;
 pub mod what_if;
 
@@ -385,7 +387,8 @@ fn way(search: &Search<'_>, found: &Found<'_>, changes: &[Change], judged: &Judg
         remarks,
 
         in_two_parts: judged.first_drain.is_some(),
-        in_turn: document.uncordon.is_none(),
+        with_pauses: document.drain_with_pauses.clone(),
+        remaining: Finding::counted(&document.findings),
         delete_node: nodes.iter().find_map(|node| {
             let deletes = kubectl.line(["delete", "node", node]);
             commands_of(document).any(|command| *command == deletes).then_some(deletes)

@@ -25,22 +25,18 @@ impl Report for DrainPlan {
         let said = headline.text.clone();
         page.section("", [headline.into()]);
         page.section("Steps", [steps(self).into()]);
-        let tasks =
-            self.steps.iter().flat_map(|step| {
-                let notes: String = notes(self, step, step.wait_for.len())
-                    .iter()
-                    .map(|note| format!("; {note}"))
-                    .collect();
-                let text = format!(
-                    "Step {}: drain {}, do the work, uncordon{notes}",
-                    step.number,
-                    step.nodes.join(" and ")
-                );
-                let commands = step.commands.iter().chain(&step.waits).map(|command| {
-                    Block::Command { label: String::new(), command: command.clone() }
-                });
-                std::iter::once(Block::Task(text)).chain(commands.collect::<Vec<_>>())
-            });
+        let tasks = self.steps.iter().flat_map(|step| {
+            let notes: String = notes(self, step, step.wait_for.len())
+                .iter()
+                .map(|note| format!("; {note}"))
+                .collect();
+            let text = format!(
+                "Step {}: drain {}, do the work, uncordon{notes}",
+                step.number,
+                step.nodes.join(" and ")
+            );
+            std::iter::once(Block::Task(text)).chain(step_commands(step))
+        });
         page.section("To tick", [Block::Ticket(tasks.collect())]);
         page.section("Blocked", [blocked(&self.blocked).into()]);
         page.section("Fixes", fixes(&self.blocked));
@@ -98,6 +94,32 @@ impl Report for DrainPlan {
 
     fn script(&self) -> Option<String> {
         Some(crate::render::plan_script::script(self))
+    }
+}
+
+/// Returns the commands of a step: up to the drain, and after the work.
+fn step_commands(step: &PlanStep) -> Vec<Block> {
+    let mut blocks = match &step.plan {
+        Some(plan) => {
+            let after = plan.after.iter().map(|command| ways::command(command.to_string()));
+            ways::chained(&plan.before, Some(&plan.drain_command))
+                .into_iter()
+                .chain(after)
+                .collect()
+        }
+        None => Vec::from_iter(step.commands.iter().map(ways::command)),
+    };
+    blocks.extend(step.waits.iter().map(ways::command));
+    blocks
+}
+
+/// Describes the plan of a step, and the outages that remain with it.
+fn preparation(plan: &Way) -> String {
+    let steps = plan.steps.split_last().map_or(&[][..], |(_, steps)| steps).join(", and ");
+    let down = Vec::from_iter(plan.downtime.iter().map(|down| down.name.clone()));
+    match down.as_slice() {
+        [] => format!("first {steps}. Then no workload goes down"),
+        names => format!("first {steps}. Still down then: {}", some_in_words(names, NAMED)),
     }
 }
 
@@ -159,10 +181,7 @@ fn way_out(node: &str, way: &Way) -> Vec<Block> {
     let mut blocks = vec![Prose::text(format!("To drain {node}:")).into()];
 
     blocks.extend(ways::chained(&way.before, Some(&way.drain_command)));
-    if !way.after.is_empty() {
-        blocks.push(Prose::text(format!("After the work on {node}:")).into());
-    }
-    blocks.extend(ways::listed(&way.after));
+    blocks.extend(ways::afterwards(&way.after));
     blocks.extend(ways::overlap(way));
     blocks.extend(ways::permanent(way));
     blocks
@@ -270,6 +289,7 @@ fn notes(doc: &DrainPlan, step: &PlanStep, named: usize) -> Vec<String> {
         .chain(etcd)
         .chain(before)
         .chain(down)
+        .chain(step.plan.as_ref().map(preparation))
         .chain(waits(step, named))
         .chain(loaded)
         .collect()

@@ -4,14 +4,18 @@
 //! The steps are wrapped in a function, which the shell parses completely before running it. If the
 //! script is piped to the shell, its commands therefore cannot consume the rest of it from stdin.
 
+use std::collections::BTreeSet;
 use std::hash::DefaultHasher;
 use std::hash::Hasher;
 
 use jiff::Timestamp;
 
+use crate::document::action::{Action, Command, Condition};
+use crate::document::codes::Code;
 use crate::document::drain_plan::{DrainPlan, PlanStep};
+use crate::document::finding::{ObjectRef, Verdict};
 use crate::document::words::counted;
-use crate::text::shell::shell_quote;
+use crate::text::shell;
 
 /// The part of the script that is the same for every plan.
 const FRAME: &str = include_str!("plan_script.sh");
@@ -34,6 +38,10 @@ pub fn script(plan: &DrainPlan) -> String {
         "#   WORK='ssh $NODE sudo reboot' sh FILE    runs this for each drained node".to_owned(),
         "#   sh FILE                                 asks you to do the work, and waits for Enter"
             .to_owned(),
+        "#".to_owned(),
+        "# It stops before a step that has become worse than planned. With STOP_ON=unsafe, it only"
+            .to_owned(),
+        "# stops before one that is unsafe.".to_owned(),
         "set -eu".to_owned(),
         String::new(),
         "# Names the nodes that are done; without this file, each is drained again.".to_owned(),
@@ -97,7 +105,7 @@ fn cluster(plan: &DrainPlan) -> String {
             _ => String::new(),
         };
         text.push_str(&format!(
-            "{function}() {{ kubectl gpustack-ha {command} --fail-on unsafe{flags} \
+            "{function}() {{ kubectl gpustack-ha {command} --fail-on \"${{FAIL_ON:-unsafe}}\"{flags} \
                 \"$@\"{accepted}; }}\n"
         ));
     }
@@ -138,7 +146,10 @@ fn commands(plan: &DrainPlan) -> String {
 fn steps(plan: &DrainPlan) -> String {
     let kubectl = format!("{} ", plan.kubectl.join(" "));
     let mut text = "\nplan() {\n".to_owned();
+    let mut carried = Carried::default();
     for step in &plan.steps {
+        text.push_str(&format!("  # Step {}, evictions: {}.\n", step.number, step.evictions));
+        text.push_str(&carried.update(step));
         text.push_str(&one(step, &kubectl));
     }
     for node in &plan.blocked {
@@ -149,22 +160,126 @@ fn steps(plan: &DrainPlan) -> String {
     text
 }
 
+/// State that later steps inherit, because a pod that was moved may land on any later node.
+#[derive(Default)]
+struct Carried {
+    /// The Deployments to restart if their pod is on the step's nodes, as
+    /// `NAMESPACE/NAME/FIELD_MANAGER`.
+    movable: BTreeSet<String>,
+    /// `--accept` flags for the findings that the plan has announced.
+    expected: BTreeSet<String>,
+}
+
+impl Carried {
+    /// Adds a step, and returns the shell assignments for what has changed.
+    fn update(&mut self, step: &PlanStep) -> String {
+        let mut text = String::new();
+        let known = self.movable.clone();
+        // A workload that goes down in this step cannot be moved in it.
+        for (_, object) in &step.expected {
+            let prefix = format!("{}/{}/", object.namespace.as_deref().unwrap_or(""), object.name);
+            self.movable.retain(|entry| !entry.starts_with(&prefix));
+        }
+        self.movable.extend(step.plan.iter().flat_map(|plan| &plan.before).flat_map(restarted));
+        self.movable.retain(|entry| is_plain(entry));
+        if self.movable != known {
+            let entries = Vec::from_iter(self.movable.iter().cloned()).join(" ");
+            text.push_str(&format!("  MOVABLE='{entries}'\n"));
+        }
+        for flag in step.expected.iter().map(accept_flag) {
+            if is_plain(&flag) && self.expected.insert(flag.clone()) {
+                text.push_str(&format!("  EXPECTED=\"$EXPECTED {flag}\"\n"));
+            }
+        }
+        text
+    }
+}
+
+/// Returns the `MOVABLE` entries of a restart.
+fn restarted(command: &Command) -> Vec<String> {
+    let Action::Restart { targets, field_manager } = &command.action else { return Vec::new() };
+    let manager = field_manager.unwrap_or("kubectl-rollout");
+    let names = targets.references.iter().filter_map(|it| it.strip_prefix("deployment/"));
+    names.map(|name| format!("{}/{name}/{manager}", targets.namespace)).collect()
+}
+
+/// Builds the flag that accepts an announced finding. A pod that was moved has another name and
+/// another node, so findings about pods and nodes are accepted by their code.
+fn accept_flag((code, object): &(Code, ObjectRef)) -> String {
+    let code = code.as_str();
+    match (object.kind.as_str(), &object.namespace) {
+        ("Pod" | "Node", _) => format!("--accept={code}"),
+        (_, Some(namespace)) => format!("--accept={code}={namespace}/{}", object.name),
+        (_, None) => format!("--accept={code}={}", object.name),
+    }
+}
+
+/// Returns whether a word survives the shell's word splitting, as every valid object name does.
+fn is_plain(word: &str) -> bool {
+    shell_quote(word) == word
+}
+
+/// Quotes a word, and escapes control characters so that the script is safe to display.
+fn shell_quote(word: &str) -> String {
+    shell::shown(&shell::shell_quote(word), false).into_owned()
+}
+
+/// Defines the functions that add and remove the step's extra replicas, or returns `None` if it has
+/// none. Removing them may call a webhook that the drain took down, so `await_webhooks` comes first.
+fn scaling(step: &PlanStep) -> Option<String> {
+    let plan = step.plan.as_ref()?;
+    let (waits, undo): (Vec<Command>, Vec<Command>) =
+        plan.after.iter().cloned().partition(|it| matches!(it.action, Action::Wait { .. }));
+    let undo = scale_commands(&undo, "kube");
+    (!undo.is_empty()).then(|| {
+        let functions = [
+            function("scale_up", &scale_commands(&plan.before, "run kube")),
+            function("await_webhooks", &scale_commands(&waits, "run kube")),
+            function("scale_back", &undo),
+        ];
+        functions.concat() + "    SCALES=1\n"
+    })
+}
+
+fn function(name: &str, commands: &[String]) -> String {
+    match commands {
+        [] => format!("    {name}() {{ :; }}\n"),
+        _ => format!("    {name}() {{\n      {}\n    }}\n", commands.join(" &&\n      ")),
+    }
+}
+
+/// Returns the commands of a plan apart from cordons and restarts, which the script does itself.
+fn scale_commands(commands: &[Command], program: &str) -> Vec<String> {
+    let actions = commands.iter().map(|command| &command.action).filter(|action| match action {
+        Action::Wait { condition, .. } => *condition != Condition::RolledOut,
+        action => matches!(action, Action::Scale { .. } | Action::Patch { .. }),
+    });
+    let words = actions.filter_map(Action::argv);
+    let quoted = words.map(|words| Vec::from_iter(words.iter().map(|word| shell_quote(word))));
+    quoted.map(|words| format!("{program} {}", words.join(" "))).collect()
+}
+
 fn one(step: &PlanStep, kubectl: &str) -> String {
     let nodes: Vec<String> = step.nodes.iter().map(|node| shell_quote(node)).collect();
     let nodes = nodes.join(" ");
     let members = if step.asks_members { "members" } else { "" };
+    let mut setup = scaling(step).unwrap_or_default();
+    if step.verdict == Verdict::Unsafe
+        && step.plan.as_ref().is_some_and(|plan| plan.verdict != Verdict::Unsafe)
+    {
+        setup.push_str("    UNSAFE_UNPREPARED=1\n");
+    }
     let mut text = format!(
-        "  # Step {number}, evictions: {}.\n  if done_before {nodes}; then\n    say 'step \
-            {number} was done before'\n  else\n    step '{members}' {nodes}\n  fi\n",
-        step.evictions,
-        number = step.number,
+        "  if done_before {nodes}; then\n    say 'step {} was done before'\n  else\n{setup}    \
+            step '{members}' {nodes}\n  fi\n",
+        step.number,
     );
     for (index, wait) in step.waits.iter().enumerate() {
         if index == 0 {
             text.push_str("  say 'waiting until what was evicted is Ready again'\n");
         }
         let words = wait.strip_prefix(kubectl).unwrap_or(wait);
-        text.push_str(&format!("  run kube {words}\n"));
+        text.push_str(&format!("  run kube {}\n", shell::shown(words, false)));
     }
     text
 }

@@ -3,6 +3,12 @@ STEP=      # the nodes whose turn it is
 CHILD=     # what is waited for
 ENDED=     # whether the plan came to its end
 LEFT_OUT=0
+MOVABLE=   # Deployments that a restart moves before a drain, as NAMESPACE/NAME/FIELD_MANAGER
+EXPECTED=  # --accept flags for the findings that the plan has announced
+SCALES=    # whether the step defines scale_up, await_webhooks and scale_back
+SCALED=    # whether scale_back has to run
+RESTARTING= # the rollout that is waited for
+UNSAFE_UNPREPARED= # whether the step is unsafe until its restarts and extra replicas are done
 
 # Says what happens. Where nobody reads the output any more, the work goes on without.
 say() {
@@ -72,6 +78,8 @@ finish() {
   trap '' INT TERM HUP
   set +e
   if [ -n "$CHILD" ]; then kill "$CHILD" 2> /dev/null; fi
+  [ -z "$SCALED" ] || scale_back || say 'cannot remove the extra replicas: see scale_back in this script'
+  [ -z "$RESTARTING" ] || say "a restart has not finished; to abandon it: $KUBECTL rollout undo $RESTARTING"
   # shellcheck disable=SC2086
   unmark $NODES || [ "$code" != 0 ] || code=1
   if [ -z "$ENDED" ]; then
@@ -147,8 +155,45 @@ allowed() {
     }
   done
   printf '%s\n' "$answer" 2> /dev/null || quiet
-  say "stopped before $*, whose drain or restart is unsafe or unknown: see above. Fix that and plan again, or plan with --accept"
+  say "stopped before $*, whose drain or restart is unsafe, unknown or worse than planned: see above. Fix that and plan again, or plan with --accept"
   exit 1
+}
+
+# as_planned NODE...: the drain is not unsafe, and has no at-risk finding that the plan did not announce.
+as_planned() {
+  usual=$(preflight "$@") || { printf '%s\n' "$usual" && return 1; }
+  if [ "${STOP_ON-}" != unsafe ]; then
+    # shellcheck disable=SC2086
+    worse=$(FAIL_ON=at-risk && preflight "$@" $EXPECTED) || { printf '%s\n' "$worse" && return 1; }
+  fi
+  printf '%s\n' "$usual"
+}
+
+# movable NODE...: the entries of MOVABLE that have a pod on these nodes. A ReplicaSet is named DEPLOYMENT-HASH.
+movable() {
+  [ -n "$MOVABLE" ] || return 0
+  for node in "$@"; do
+    pods=$(kube get pods -A "--field-selector=spec.nodeName=$node,status.phase=Running" -o 'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.ownerReferences[0].name}={.metadata.labels.pod-template-hash}{"\n"}{end}') || return 1
+    printf '%s\n' "$pods" | while IFS='=' read -r owner hash; do
+      for entry in $MOVABLE; do
+        [ "${entry%/*}-$hash" != "$owner" ] || echo "$entry"
+      done
+    done
+  done
+}
+
+# restart ENTRY...: starts a new pod of each Deployment on another node, and waits until it has replaced the old one.
+restart() {
+  for entry in "$@"; do
+    name=${entry#*/}
+    run kube rollout restart "deployment/${name%/*}" -n "${entry%%/*}" "--field-manager=${entry##*/}"
+  done
+  for entry in "$@"; do
+    name=${entry#*/}
+    RESTARTING="deployment/${name%/*} -n ${entry%%/*}"
+    run kube rollout status "deployment/${name%/*}" -n "${entry%%/*}" --timeout=30m
+  done
+  RESTARTING=
 }
 
 # ask: whether the work is done. The terminal answers, not what this script was read from.
@@ -212,12 +257,17 @@ release() {
   echo "$1" >> "$DONE"
 }
 
-# step CHECK NODE...: drains, has the work done, uncordons.
+# step CHECK NODE...: moves or scales what the plan names, drains, has the work done, uncordons.
 step() {
   check=$1 && shift
   same "$@"
   [ -z "$check" ] || allowed "$check" "$@"
-  allowed preflight "$@"
+  moving=$(movable "$@")
+  if [ -z "$moving$SCALES" ]; then
+    allowed as_planned "$@"
+  elif [ -z "$UNSAFE_UNPREPARED" ]; then
+    allowed preflight "$@"
+  fi
   STEP="$*"
   run kube cordon "$@"
   now=$(cordoned "$@")
@@ -230,6 +280,13 @@ step() {
         ;;
     esac
   done
+  if [ -n "$moving$SCALES" ]; then
+    SCALED=$SCALES
+    [ -z "$SCALES" ] || scale_up || exit 1
+    # shellcheck disable=SC2086
+    restart $moving
+    allowed as_planned "$@"
+  fi
   run drain "$@"
   for node in "$@"; do work "$node"; done
   for NODE in "$@"; do
@@ -237,7 +294,11 @@ step() {
     run kube wait --for=condition=Ready "node/$NODE" --timeout=30m
     whole release "$NODE"
   done
-  STEP=
+  if [ -n "$SCALED" ]; then
+    await_webhooks || exit 1
+    whole scale_back
+  fi
+  STEP='' SCALES='' SCALED='' UNSAFE_UNPREPARED=''
 }
 
 main() {

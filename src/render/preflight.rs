@@ -77,7 +77,7 @@ fn page(doc: &DrainPreflight, detail: Detail) -> Page {
     page.section("", [headline.into(), Block::Loads(doc.node_loads.clone())]);
     let go_ahead = doc.worst().is_none() && doc.header.provided.is_none();
     if go_ahead {
-        page.section("", ways::commands(doc, &plan::plain(doc)));
+        page.section("", ways::commands(&plan::plain(doc)));
     }
     page.section("Way out", ways::blocks(doc, wide));
     let fix = first_lines::to_fix(doc).map(|finding| &finding.remedy);

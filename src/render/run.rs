@@ -136,10 +136,7 @@ fn ways(doc: &DrainerRun, wide: bool) -> Vec<Block> {
     if let Some(way) = doc.ways.first() {
         blocks.extend(ways::goes_down(way, wide));
         blocks.extend(ways::chained(&way.before, None));
-        if !way.after.is_empty() {
-            blocks.push(Prose::text("Once it has ended:").into());
-            blocks.extend(ways::listed(&way.after));
-        }
+        blocks.extend(ways::afterwards(&way.after));
     }
     // Skip the reason that the headline already gives.
     let reasons =

@@ -219,10 +219,7 @@ fn way_out(node: &HeldNode, wide: bool) -> Vec<Block> {
             blocks.push(Prose::text("If kubectl drain does not run any more:").into());
             blocks.push(command(&way.drain_command));
         }
-        if !way.after.is_empty() {
-            blocks.push(Prose::text(format!("After the work on {}:", node.node)).into());
-            blocks.extend(ways::listed(&way.after));
-        }
+        blocks.extend(ways::afterwards(&way.after));
     }
     if node.ways.is_empty() && !node.no_way_out.is_empty() {
         let reasons = Vec::from_iter(node.no_way_out.iter().map(Hindrance::to_string)).join("; ");

@@ -8,11 +8,8 @@ use crate::document::plan::{FewerReplicas, Way, plain, what_to_do};
 use crate::document::preflight::DrainPreflight;
 use crate::document::{downtime, words};
 use crate::render::page::{Block, Prose};
-use crate::text::shell::shell_quote;
-use crate::text::{arguments, harmless};
-
-/// Warning for a drain command that uncordons each node before it drains the next.
-const IN_TURN: &str = "Work on each node before its uncordon: `drain-plan -o sh` pauses for that.";
+use crate::text::harmless;
+use crate::text::shell::{shell_quote, shown};
 
 /// Returns the "To do" text for a plan.
 pub fn to_do(doc: &DrainPreflight, way: &Way) -> String {
@@ -100,7 +97,7 @@ pub fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
         }
         blocks.extend(goes_down(way, wide));
         if wide || way.command_count() <= MAX_LISTED_COMMANDS {
-            blocks.extend(commands(doc, way));
+            blocks.extend(commands(way));
         } else {
             let text = "-o wide lists the commands, and -o sh prints them as a script that undoes its changes on failure.";
             blocks.push(Prose::text(text).into());
@@ -112,15 +109,9 @@ pub fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
 }
 
 /// Renders a plan's commands for pasting: those up to the drain, then those after the maintenance.
-pub fn commands(doc: &DrainPreflight, way: &Way) -> Vec<Block> {
-    let after = match (way.in_turn, way.after.is_empty()) {
-        (true, true) => IN_TURN.to_owned(),
-        (true, false) => format!("{IN_TURN} After the last node:"),
-        (false, _) => format!("After the work on {}:", words::nodes(&doc.nodes)),
-    };
-    let mut blocks = chained(&way.before, Some(&way.drain_command));
-    blocks.push(Prose::text(after).into());
-    blocks.extend(listed(&way.after));
+pub fn commands(way: &Way) -> Vec<Block> {
+    let mut blocks = chained(&way.before, Some(way.attended_drain()));
+    blocks.extend(afterwards(&way.after));
     blocks
 }
 
@@ -135,9 +126,18 @@ pub fn chained(commands: &[Command], drain: Option<&String>) -> Vec<Block> {
     joined.map(command).collect()
 }
 
-/// Lists commands that are independent: an undo should go on even if an earlier one has failed.
-pub fn listed(commands: &[Command]) -> impl Iterator<Item = Block> {
-    commands.iter().map(|it| command(it.to_string()))
+/// Lists the commands for after the maintenance.
+///
+/// The label shares a line with the first command. If it is pasted by accident together with the
+/// drain, the shell fails on the label, and `&&` skips the rest.
+pub fn afterwards(commands: &[Command]) -> Vec<Block> {
+    let (manual, commands): (Vec<Command>, Vec<Command>) =
+        commands.iter().cloned().partition(Command::is_manual);
+    let mut blocks = chained(&[commands, manual].concat(), None);
+    if let Some(Block::Command { label, .. }) = blocks.first_mut() {
+        "After the work".clone_into(label);
+    }
+    blocks
 }
 
 /// Explains the cost of a restart, and how to abandon one that does not finish.
@@ -208,7 +208,7 @@ pub fn script(doc: &DrainPreflight) -> Option<String> {
     let given = doc.header.assumed.iter().filter(|assumed| assumed.given);
     let given =
         given.map(|it| format!("# Assumed, and not done here: {}\n", harmless(&it.what, false)));
-    let down = given.chain(down).chain(way.in_turn.then(|| format!("# {IN_TURN}\n")));
+    let down = given.chain(down);
     let mut text = format!(
         "#!/bin/sh\n# Drains {nodes}, as predicted for the cluster at {}.\n{}set -eu\n\n",
         harmless(read_at, false),
@@ -222,31 +222,37 @@ pub fn script(doc: &DrainPreflight) -> Option<String> {
     let undo = Vec::from_iter(doc.undo_cordons.iter().cloned().chain(changes));
     if !undo.is_empty() {
         text.push_str("# Puts everything back.\nput_back() {\n");
-        undo.iter().for_each(|line| text.push_str(&format!("  {line} || true\n")));
+        undo.iter().for_each(|line| text.push_str(&format!("  {} || true\n", shown(line, false))));
         text.push_str("}\n\n");
         text.push_str(
             "trap 'echo \"not drained: putting back what was changed\" >&2; put_back' EXIT\n\
              trap 'exit 130' INT\ntrap 'exit 143' TERM HUP\n\n",
         );
     }
+    if way.with_pauses.is_some() {
+        text.push_str("# Without a terminal, nothing waits for the work.\n");
+        text.push_str("[ -t 0 ] || read() { :; }\n\n");
+    }
     for command in &way.before {
         let cleanup = command.on_failure().map(|undo| format!(" || {{ {undo}; exit 1; }}"));
-        text.push_str(&format!("{command}{}\n", cleanup.unwrap_or_default()));
+        let line = format!("{command}{}", cleanup.unwrap_or_default());
+        text.push_str(&format!("{}\n", shown(&line, false)));
     }
     // `set -e` ignores the failure of a command before `&&`.
-    let stop = if arguments(&way.drain_command).contains(&"&&") { " || exit" } else { "" };
-    text.push_str(&format!("{}{stop}\n", way.drain_command));
+    let stop = if way.with_pauses.is_some() { " || exit" } else { "" };
+    text.push_str(&format!("{}{stop}\n", shown(way.attended_drain(), false)));
     if !undo.is_empty() {
         text.push_str("\ntrap - EXIT INT TERM HUP\n");
     }
     if !way.after.is_empty() {
-        let when = match way.in_turn {
+        let when = match way.with_pauses.is_some() {
             true => "Drained and uncordoned. To finish".to_owned(),
             false => format!("Drained. After the work on {nodes}"),
         };
         let after = format!(
             "{when}, run:\n{}",
-            Vec::from_iter(way.after.iter().map(Command::to_string)).join("\n")
+            Vec::from_iter(way.after.iter().map(|it| shown(&it.to_string(), false).into_owned()))
+                .join("\n")
         );
         text.push_str(&format!("printf '%s\\n' {}\n", shell_quote(&after)));
     }

@@ -180,6 +180,7 @@ fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPrefligh
             next_node_may_follow: true,
             why: String::new(),
         },
+        drain_with_pauses: None,
         undo_cordons: Some("kubectl uncordon cp-1".into()),
         uncordon: Some("kubectl uncordon cp-1".into()),
         cordoned: Vec::new(),

@@ -11,11 +11,13 @@ use crate::document::preflight::{Action, EvictionRow, WorkloadLoss};
 use crate::gpustack::models;
 use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
 use crate::simulation::before::Before;
+use crate::text::shell::shell_quote;
 
 /// Timeout of the wait commands. It is generous because loading a model can take a long time.
 const LONGEST: &str = "--timeout=30m";
 
-/// Builds a command line that drains and uncordons each node in turn.
+/// Builds a command line that drains and uncordons each node in turn, once without and once with
+/// a pause for the work before each uncordon.
 ///
 /// Between nodes it waits for the affected workloads to recover. Otherwise the next drain would
 /// take down more of their pods than predicted.
@@ -26,8 +28,9 @@ pub fn command(
     evictions: &[EvictionRow],
     losses: &[WorkloadLoss],
     cluster: &Before<'_>,
-) -> String {
+) -> (String, String) {
     let mut commands = Vec::new();
+    let mut pauses = Vec::new();
     for (index, node) in nodes.iter().enumerate() {
         if let Some(before) = index.checked_sub(1) {
             let gone = evictions.iter().filter(|row| row.node == nodes[before]);
@@ -35,9 +38,15 @@ pub fn command(
         }
         let drain = ["drain", node.as_str()].into_iter().chain(flags.iter().map(String::as_str));
         commands.push(kubectl.line(drain));
+        pauses.push((commands.len(), node));
         commands.push(kubectl.line(["uncordon", node]));
     }
-    commands.join(" && ")
+    let unattended = commands.join(" && ");
+    for (index, node) in pauses.into_iter().rev() {
+        let prompt = shell_quote(&format!("Work on {node}, then press Enter"));
+        commands.insert(index, format!("echo {prompt} && read -r _"));
+    }
+    (unattended, commands.join(" && "))
 }
 
 /// The objects to wait for in one namespace.
@@ -239,7 +248,7 @@ mod tests {
         rows[9].stands_for = Some("api-7c-1".to_owned());
         let (nodes, flags) = (["a", "b", "c"].map(str::to_owned), ["--force".to_owned()]);
         assert_eq!(
-            command(&Kubectl::default(), &nodes, &flags, &rows, &[], &Before::new(&cluster)),
+            command(&Kubectl::default(), &nodes, &flags, &rows, &[], &Before::new(&cluster)).0,
             "kubectl drain a --force && kubectl uncordon a \
                 && kubectl rollout status deployment/api deployment/web statefulset/db -n app --timeout=30m \
                 && kubectl wait --for=create pod/kafka-1 -n app --timeout=30m \

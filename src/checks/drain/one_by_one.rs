@@ -76,7 +76,7 @@ pub fn assess(snapshot: &Snapshot, request: &Request, wanted: Wanted) -> DrainPr
     let (cordoned, schedulable) = request.by_cordon(snapshot);
     (document.uncordon, document.cordoned) = (None, cordoned);
     document.undo_cordons = request.uncordon(&schedulable);
-    document.drain_command = in_turn::command(
+    let (unattended, with_pauses) = in_turn::command(
         &request.kubectl,
         &request.nodes,
         &request.flag_words,
@@ -84,6 +84,7 @@ pub fn assess(snapshot: &Snapshot, request: &Request, wanted: Wanted) -> DrainPr
         &document.losses,
         &start,
     );
+    (document.drain_command, document.drain_with_pauses) = (unattended, Some(with_pauses));
     document
 }
 

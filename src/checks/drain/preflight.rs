@@ -139,6 +139,7 @@ pub fn judge(
             unserved,
             leaders: leaders::leaders(&context).into_iter().map(|leader| leader.row).collect(),
             drain_command: context.drain_line(),
+            drain_with_pauses: None,
             uncordon: request.uncordon(&request.nodes),
             undo_cordons: request.uncordon(&schedulable),
             cordoned,

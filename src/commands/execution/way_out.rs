@@ -60,6 +60,14 @@ impl WayOut {
         })
     }
 
+    /// Returns a cordoned node that the remediation opens for new pods.
+    pub fn uncordoned_node(&self) -> Option<&String> {
+        self.before.iter().find_map(|action| match action {
+            Action::Uncordon(nodes) => nodes.first(),
+            _ => None,
+        })
+    }
+
     /// Returns the commands to run before the drain, quoted for a shell.
     pub fn lines(&self) -> impl Iterator<Item = String> {
         self.before.iter().filter_map(Action::argv).map(|words| self.drain.kubectl.line(words))

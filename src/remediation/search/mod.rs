@@ -95,6 +95,7 @@ pub struct Search<'a> {
     pub may_restart: bool,
     /// Workloads whose outage is `info` or accepted, and so justifies no change.
     tolerated: BTreeSet<WorkloadKey>,
+    only_extra_pods: bool,
     quick: bool,
     large: bool,
     work: usize,
@@ -114,6 +115,7 @@ impl<'a> Search<'a> {
             impossible: BTreeMap::new(),
             may_restart: true,
             tolerated: BTreeSet::new(),
+            only_extra_pods: false,
             quick: false,
             work: 0,
         }
@@ -133,6 +135,11 @@ impl<'a> Search<'a> {
             document.findings.iter().all(|finding| finding.code != Code::PodAwaited);
         self.tolerated = problem::tolerated_outages(document);
         self.judged.insert((false, Vec::new()), Some(Rc::new(judged)));
+    }
+
+    /// Returns the number of drains that were simulated so far.
+    pub fn simulations(&self) -> usize {
+        self.judged.values().flatten().count()
     }
 
     /// Returns whether the search budget is used up.
@@ -213,7 +220,9 @@ impl<'a> Search<'a> {
         goal: Goal,
     ) -> Option<Vec<Change>> {
         let mut best: Option<(Score, Vec<Change>)> = None;
-        for option in self.options(problem, now) {
+        let mut options = self.options(problem, now);
+        options.retain(|change| !self.only_extra_pods || change.adds_pod_to().is_some());
+        for option in options {
             if self.exhausted() {
                 break;
             }

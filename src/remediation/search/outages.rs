@@ -29,6 +29,18 @@ impl Search<'_> {
         best
     }
 
+    /// Returns the restarts and scale-ups that prevent outages, without any other change.
+    pub fn extra_pods(&mut self) -> Vec<Change> {
+        (self.quick, self.only_extra_pods) = (true, true);
+        let mut changes = self.scaled_up(Vec::new());
+        // The batch gives up on all workloads if one of them does harm.
+        if !self.large {
+            changes = self.solve_one_after_the_other(changes, Goal::NothingDown);
+        }
+        self.quick = false;
+        changes
+    }
+
     /// Returns whether more capacity could shorten or prevent the outage. A workload that cannot
     /// run an extra pod is down until its replacement is Ready, regardless of capacity.
     fn room_may_help(&self, (workload, length): &Outage) -> bool {

@@ -9,6 +9,18 @@ use tempfile::TempDir;
 
 use super::{out, preflight};
 
+/// Two nodes, and a Deployment whose only pod runs on n1.
+pub(super) const SINGLE_REPLICA: &str = "
+{apiVersion: v1, kind: Node, metadata: {name: n1}, status: {allocatable: {pods: 9}, conditions: [{type: Ready, status: 'True'}]}}
+---
+{apiVersion: v1, kind: Node, metadata: {name: n2}, status: {allocatable: {pods: 9}, conditions: [{type: Ready, status: 'True'}]}}
+---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: app}, spec: {replicas: 1}}
+---
+{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: web-1, namespace: app, ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: web, controller: true}]}, spec: {replicas: 1}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: web-1-0, namespace: app, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-1, controller: true}]}, spec: {nodeName: n1}, status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}}";
+
 /// Runs a script with a kubectl that fails if its arguments match a pattern. Gives whether the script
 /// succeeds, and what it printed; kubectl prints its arguments.
 fn run_failing(script: &str, pattern: &str) -> (bool, String) {
@@ -50,7 +62,8 @@ fn a_script_names_what_it_assumes_and_keeps_a_cordon_that_was_there() {
 fn nodes_that_are_drained_in_turn_are_not_uncordoned_again() {
     let file = "examples/high-availability.yaml";
     let page = out(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file]));
-    assert!(page.contains("Work on each node before its uncordon"), "{page}");
+    let pause = page.find("Work on cp-1, then press Enter").expect("a pause");
+    assert!(page[..pause].contains("drain cp-1") && page[pause..].contains("uncordon"), "{page}");
     assert!(!page.contains("After the work"), "{page}");
     let script =
         out(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file, "-osh"]));
@@ -84,19 +97,9 @@ fn a_pasted_block_stops_at_the_first_command_that_fails() {
 
 #[test]
 fn a_script_undoes_a_restart_only_if_its_rollout_fails() {
-    const CLUSTER: &str = "
-{apiVersion: v1, kind: Node, metadata: {name: n1}, status: {allocatable: {pods: 9}, conditions: [{type: Ready, status: 'True'}]}}
----
-{apiVersion: v1, kind: Node, metadata: {name: n2}, status: {allocatable: {pods: 9}, conditions: [{type: Ready, status: 'True'}]}}
----
-{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: app}, spec: {replicas: 1}}
----
-{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: web-1, namespace: app, ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: web, controller: true}]}, spec: {replicas: 1}}
----
-{apiVersion: v1, kind: Pod, metadata: {name: web-1-0, namespace: app, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-1, controller: true}]}, spec: {nodeName: n1}, status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}}";
     let folder = TempDir::new().unwrap();
     let file = folder.path().join("cluster.yaml");
-    fs::write(&file, CLUSTER).unwrap();
+    fs::write(&file, SINGLE_REPLICA).unwrap();
     let script = out(&preflight(&["n1", "--complete", "-o", "sh", "-f", file.to_str().unwrap()]));
     let (succeeds, said) = run_failing(&script, "'rollout status'*");
     assert!(!succeeds && said.contains("rollout undo deployment/web"), "{script}");
@@ -112,4 +115,29 @@ fn nodes_that_are_drained_one_by_one_are_not_cordoned_for_a_scale_up() {
     let file = "examples/two-kueue-replicas.yaml";
     let page = out(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file]));
     assert!(page.contains("\nkubectl scale ") && !page.contains("kubectl cordon"), "{page}");
+}
+
+#[test]
+fn the_undo_does_not_run_if_it_is_pasted_with_the_drain() {
+    let page = out(&preflight(&["cp-1", "--complete", "-f", "examples/two-kueue-replicas.yaml"]));
+    let start = page.find("kubectl cordon").unwrap();
+    let end = page.find("--replicas=2").unwrap() + "--replicas=2".len();
+    let (_, said) = run_failing(&page[start..end], "nothing");
+    assert!(said.lines().last().unwrap().starts_with("drain cp-1"), "{said}");
+    let undo = &page[page.find("kubectl uncordon").unwrap()..end];
+    assert_eq!(run_failing(undo, "nothing").1.lines().count(), 2, "{undo}");
+}
+
+#[test]
+fn scripts_contain_no_control_characters_from_the_cluster() {
+    let folder = TempDir::new().unwrap();
+    let file = folder.path().join("cluster.yaml");
+    let budget = r#"{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: "web\e[31m\n::error::x", namespace: app},
+        spec: {maxUnavailable: 0, selector: {}}, status: {currentHealthy: 1, desiredHealthy: 1, expectedPods: 1}}"#;
+    let cluster =
+        SINGLE_REPLICA.replace("{replicas: 1}", "{replicas: 1, strategy: {type: Recreate}}");
+    fs::write(&file, format!("{cluster}\n---\n{budget}")).unwrap();
+    let script = out(&preflight(&["n1", "--complete", "-o", "sh", "-f", file.to_str().unwrap()]));
+    assert!(script.contains("patch pdb"), "{script}");
+    assert!(!script.contains('\x1b') && !script.contains("\n::error::"), "{script}");
 }

@@ -272,3 +272,73 @@ fn the_script_of_a_plan_says_what_it_waits_for() {
     assert!(said.contains("asking again in 5 s\nUNSAFE   web has no Ready pod.\n"), "{said}");
     assert!(!said.contains("more"), "{said}");
 }
+
+/// Builds the script for a cluster whose single replica `web` runs on n1. `cases` are added to the
+/// stub kubectl.
+fn single_replica(cases: &str) -> Script {
+    let files = Files::new();
+    let cluster = files.write("cluster.yaml", super::pasted::SINGLE_REPLICA);
+    let kubectl = KUBECTL.replace("  *conditions*)", &format!("{cases}\n  *conditions*)"));
+    Script::of(&cluster, &["n1"], &[("kubectl", &kubectl), SLEEPLESS])
+}
+
+#[test]
+fn a_step_restarts_a_single_replica_before_it_drains() {
+    let script = single_replica("  *field-selector*) echo app/web-1=1; echo app/web-ui-2=2 ;;");
+    assert!(script.run("true").status.success());
+    let calls = script.read("calls");
+    let steps = ["[cordon]", "[restart][deployment/web][-n][app]", "[rollout][status]", "[drain]"];
+    let positions = steps.map(|step| calls.find(step).unwrap_or_else(|| panic!("{step}: {calls}")));
+    assert!(positions.is_sorted() && calls.matches("[restart]").count() == 1, "{calls}");
+}
+
+#[test]
+fn a_step_does_not_restart_a_pod_that_has_left_the_node() {
+    let script = single_replica("");
+    assert!(script.run("true").status.success());
+    let calls = script.read("calls");
+    assert!(!calls.contains("[restart]") && calls.contains("[drain]"), "{calls}");
+}
+
+#[test]
+fn a_failed_restart_stops_the_script_before_the_drain() {
+    let script =
+        single_replica("  *field-selector*) echo app/web-1=1 ;;\n  *'rollout status'*) exit 1 ;;");
+    let output = script.run("true");
+    assert!(!output.status.success() && !script.read("calls").contains("[drain]"));
+    assert!(out(&output).contains("rollout undo deployment/web -n app"), "{}", out(&output));
+}
+
+#[test]
+fn the_script_stops_before_a_step_that_is_worse_than_planned() {
+    let script = single_replica("  *'--fail-on at-risk'*) echo 'AT-RISK db'; exit 1 ;;");
+    let output = script.run("true");
+    let said = out(&output);
+    assert!(said.contains("AT-RISK db") && said.contains("worse than planned"), "{said}");
+    assert!(!output.status.success() && !script.read("calls").contains("[cordon]"));
+    let mut lenient = script.command(&["plan.sh"]);
+    assert!(
+        lenient.env("WORK", "true").env("STOP_ON", "unsafe").output().unwrap().status.success()
+    );
+}
+
+#[test]
+fn a_step_removes_its_extra_replicas_however_it_ends() {
+    const AUTOSCALER: &str = "{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web, namespace: app},
+        spec: {minReplicas: 1, maxReplicas: 4, scaleTargetRef: {kind: Deployment, name: web}}}";
+    let files = Files::new();
+    let cluster = super::pasted::SINGLE_REPLICA;
+    let cluster = cluster.replacen("{replicas: 1}", "{replicas: 1, strategy: {type: Recreate}}", 1);
+    let cluster = files.write("cluster.yaml", &format!("{cluster}\n---\n{AUTOSCALER}"));
+    for (failing, succeeds) in [("nothing", true), ("*' drain '* | drain*", false)] {
+        let kubectl =
+            KUBECTL.replace("  *conditions*)", &format!("  {failing}) exit 1 ;;\n  *conditions*)"));
+        let programs = [("kubectl", kubectl.as_str()), SLEEPLESS];
+        let script = Script::of(&cluster, &["n1"], &programs);
+        assert_eq!(script.run("true").status.success(), succeeds);
+        let calls = script.read("calls");
+        let steps = [r#""minReplicas":2"#, "[drain]", r#""minReplicas":1"#];
+        let positions = steps.map(|it| calls.find(it).unwrap_or_else(|| panic!("{it}: {calls}")));
+        assert!(positions.is_sorted(), "{calls}");
+    }
+}

@@ -1,0 +1,59 @@
+//! Finds the plan for one step of `drain-plan`.
+//!
+//! A script runs these plans unattended, so they consist only of restarts and extra replicas. They
+//! never loosen a PDB or uncordon another node.
+
+use crate::checks::drain::preflight::Request;
+use crate::cluster::snapshot::Snapshot;
+
+use crate::document::finding::{Certainty, Verdict};
+use crate::document::plan::Way;
+use crate::document::preflight::DrainPreflight;
+use crate::gpustack::install::Found;
+
+use super::search::Search;
+
+/// Budget for all steps together, counted in simulated pods.
+const MAX_SIMULATED_PODS: usize = 800_000;
+
+/// Minimum number of pods that one simulation is charged.
+const MIN_CHARGE: usize = 1_000;
+
+/// Searches for the plans of consecutive steps, until its budget is used up.
+#[derive(Debug)]
+pub struct StepAdvice {
+    budget: usize,
+}
+
+impl StepAdvice {
+    /// Creates a search with a full budget, or with none if advice is not `wanted`.
+    pub fn new(wanted: bool) -> Self {
+        Self { budget: if wanted { MAX_SIMULATED_PODS } else { 0 } }
+    }
+
+    /// Returns a plan that certainly avoids some outages of the drain that `document` describes.
+    pub fn plan(
+        &mut self,
+        document: &DrainPreflight,
+        snapshot: &Snapshot,
+        found: &Found<'_>,
+        request: &Request,
+    ) -> Option<Way> {
+        let harmful = matches!(document.verdict, Verdict::AtRisk | Verdict::Unsafe);
+        if self.budget == 0 || !harmful || document.losses.iter().all(|loss| loss.lowest > 0) {
+            return None;
+        }
+
+        let request =
+            Request { nodes: document.nodes.clone(), one_by_one: false, ..request.clone() };
+        let mut search = Search::new(snapshot, found, &request);
+        search.start_from(document);
+        let changes = search.extra_pods();
+        let charge =
+            (search.simulations() + super::DRAWS) * snapshot.pods.seen().len().max(MIN_CHARGE);
+        self.budget = self.budget.saturating_sub(charge);
+        let result = search.judge(&changes).filter(|_| !changes.is_empty())?;
+        let plan = super::way(&search, found, &changes, &result);
+        (result.problems.open == 0 && plan.certainty == Certainty::Certain).then_some(plan)
+    }
+}
