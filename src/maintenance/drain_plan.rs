@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use typed_arena::Arena;
 
-use crate::checks::assessed::{header, sort};
+use crate::checks::assessed::header;
 use crate::checks::object;
 use crate::cluster::objects::{Lease, Pod};
 use crate::cluster::snapshot::Snapshot;
@@ -21,23 +21,23 @@ use crate::document::codes::Code;
 use crate::document::drain_plan::{
     Apart, AtMost, Back, Baseline, BlockedNode, DrainPlan, Moves, PlanStep,
 };
-use crate::document::finding::{Certainty, Finding, NotAssessed, Severity, Verdict};
+use crate::document::finding::{Certainty, Finding, Severity, Verdict};
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
 use crate::document::plan::Way;
 use crate::document::preflight::{DrainPreflight, EvictionRow, WorkloadLoss};
-use crate::document::provided::Provided;
 use crate::gpustack::install::{self, Found};
 use crate::kubernetes::drain::{self, Filtered};
 use crate::kubernetes::leases::{self, HolderForm};
 use crate::kubernetes::{control_plane, workloads};
 use crate::remediation::step::StepAdvice;
 use crate::simulation::before::Before;
-use crate::simulation::successor::{self, Changes};
+use crate::simulation::successor;
 
 use crate::checks::drain::ending::CAUSES;
 use crate::checks::drain::in_turn;
-use crate::checks::drain::preflight::{self, Request, Wanted};
+use crate::checks::drain::preflight::{Request, Wanted};
+use crate::checks::drain::sequence::{Sequence, Successors, Tally};
 
 /// Maximum number of nodes for which `fewest_moves` refines the order.
 const FEW: usize = 50;
@@ -61,7 +61,7 @@ pub fn assess(
             .as_ref()
             .as_ref()
             .is_ok_and(|plane| plane.voters.len() > 2),
-        now,
+        sequence: Sequence::new(now, &clusters),
         apart: BTreeSet::new(),
     };
     let mut left = ordered(snapshot, request);
@@ -74,9 +74,7 @@ pub fn assess(
         });
     }
     let mut steps: Vec<PlanStep> = Vec::new();
-    let mut findings: Vec<Finding> = Vec::new();
-    let mut not_assessed: BTreeSet<NotAssessed> = BTreeSet::new();
-    let mut open: Vec<Provided> = Vec::new();
+    let mut tally = Tally::default();
     let mut blocked: Vec<(String, DrainPreflight)> = Vec::new();
     loop {
         // Each pass retries the nodes that were blocked in the previous one.
@@ -90,23 +88,15 @@ pub fn assess(
                 continue;
             }
             let (nodes, together, after) = planner.with_others(node, alone, after, &mut left, most);
-            for finding in
-                together.findings.iter().filter(|finding| finding.severity > Severity::Info)
-            {
-                if !findings
-                    .iter()
-                    .any(|known| known.code == finding.code && known.object == finding.object)
-                {
-                    findings.push(finding.clone());
-                }
-            }
-            not_assessed.extend(together.not_assessed.iter().cloned());
-            open.extend(together.header.provided.clone());
-            let plan = advice.plan(&together, planner.now.snapshot(), &planner.found, request);
+            record(&mut tally, &together);
+            let plan = advice.plan(
+                &together,
+                planner.sequence.current().snapshot(),
+                &planner.found,
+                request,
+            );
             steps.push(planner.step(steps.len() + 1, nodes, &together, plan));
-            if let Some(changes) = after {
-                planner.now = changes.make(planner.now, &clusters);
-            }
+            planner.sequence = planner.sequence.advance(after);
         }
         if tried.is_empty() || steps.len() == before {
             blocked.extend(tried);
@@ -114,24 +104,16 @@ pub fn assess(
         }
         left = tried.into_iter().map(|(node, _)| node).collect();
     }
-    planner.now = Before::new(snapshot);
+    planner.sequence = Sequence::new(Before::new(snapshot), &clusters);
     planner.pair(&steps);
-    for (_, document) in &blocked {
-        findings.extend(
-            document.findings.iter().filter(|finding| finding.severity > Severity::Info).cloned(),
-        );
-        not_assessed.extend(document.not_assessed.iter().cloned());
-        open.extend(document.header.provided.clone());
-    }
-    sort(&mut findings);
-    findings.dedup_by(|a, b| a.code == b.code && a.object == b.object);
+    blocked.iter().for_each(|(_, document)| record(&mut tally, document));
     let turns: Vec<&[String]> = steps.iter().map(|step| step.nodes.as_slice()).collect();
     let worst = steps
         .iter()
         .map(|step| step.verdict)
         .chain(blocked.iter().map(|(_, document)| document.verdict));
     let verdict = worst.max().unwrap_or(Verdict::Safe);
-    let provided = Provided::all(open.iter()).filter(|_| verdict == Verdict::Unknown);
+    let provided = tally.provided(verdict);
     DrainPlan {
         header: Header { provided, ..header("DrainPlan", snapshot, planner.found.one()) },
         verdict,
@@ -146,10 +128,15 @@ pub fn assess(
             .map(|(node, document)| blocked_node(node, &document))
             .collect(),
         steps,
-        findings,
-        not_assessed: not_assessed.into_iter().collect(),
+        findings: tally.take_findings(),
+        not_assessed: tally.not_assessed(),
         other_drainers: Vec::new(),
     }
+}
+
+fn record(tally: &mut Tally, document: &DrainPreflight) {
+    tally.add_findings(document.findings.iter().filter(|it| it.severity > Severity::Info).cloned());
+    tally.add_unknowns(document);
 }
 
 /// Maximum number of nodes for which all pairs are checked for conflicts, including pairs that the
@@ -161,7 +148,7 @@ struct Planner<'a> {
     request: Request,
     found: Found<'a>,
     /// The simulated cluster after the steps planned so far.
-    now: Before<'a>,
+    sequence: Sequence<'a>,
     /// Whether etcd has enough members to survive the loss of one.
     may_spare_a_member: bool,
     apart: BTreeSet<Apart>,
@@ -170,9 +157,8 @@ struct Planner<'a> {
 impl Planner<'_> {
     /// Evaluates draining `nodes` in one command. Also returns the changes that produce the cluster
     /// after the uncordon, if the drain gets that far.
-    fn drain(&self, nodes: &[String]) -> (DrainPreflight, Option<Changes>) {
-        let (document, after) = self.judge(nodes, 1);
-        (document, after.into_iter().next())
+    fn drain(&self, nodes: &[String]) -> (DrainPreflight, Successors) {
+        self.judge(nodes, 1)
     }
 
     /// Evaluates draining `nodes` in one command, without computing the resulting cluster.
@@ -180,11 +166,11 @@ impl Planner<'_> {
         self.judge(nodes, 0).0
     }
 
-    fn judge(&self, nodes: &[String], futures: usize) -> (DrainPreflight, Vec<Changes>) {
+    fn judge(&self, nodes: &[String], futures: usize) -> (DrainPreflight, Successors) {
         let request = Request { nodes: nodes.to_vec(), ..self.request.clone() };
         let wanted = Wanted { futures, brief: true, quick: false };
-        let (mut document, after) = preflight::judge(&self.now, &self.found, &request, wanted);
-        drop_commands_on_moved(&mut document, self.now.snapshot());
+        let (mut document, _, after) = self.sequence.drain(&self.found, &request, wanted);
+        drop_commands_on_moved(&mut document, self.sequence.current().snapshot());
         // A drained node is usually rebooted, so count a quorum loss that the reboot would cause.
         let lost =
             document.reboot.findings.iter().find(|finding| finding.code == Code::EtcdQuorumLost);
@@ -224,7 +210,9 @@ impl Planner<'_> {
             kubectl.line(std::iter::once("uncordon").chain(nodes.iter().map(String::as_str)));
         let ends_api = [Code::EtcdQuorumLost, Code::LastControlPlaneNode];
         let mut reboot = document.reboot.findings.iter();
-        let ended = |row: &EvictionRow| row.pod_in(self.now.snapshot()).is_some_and(Pod::finished);
+        let ended = |row: &EvictionRow| {
+            row.pod_in(self.sequence.current().snapshot()).is_some_and(Pod::finished)
+        };
         PlanStep {
             number,
             verdict: document.verdict,
@@ -237,7 +225,9 @@ impl Planner<'_> {
             model_loads: document.models.iter().map(|row| row.loads).sum(),
             api_away: reboot.any(|finding| ends_api.contains(&finding.code)),
             asks_members: self.may_spare_a_member
-                && nodes.iter().any(|node| control_plane::may_belong(self.now.snapshot(), node)),
+                && nodes.iter().any(|node| {
+                    control_plane::may_belong(self.sequence.current().snapshot(), node)
+                }),
             commands: vec![document.drain_command.clone(), uncordon],
             expected: plan.as_ref().map_or_else(
                 || Finding::counted(&document.findings),
@@ -249,7 +239,7 @@ impl Planner<'_> {
                 &nodes,
                 document.evictions.iter(),
                 &document.losses,
-                &self.now,
+                self.sequence.current(),
             ),
             nodes,
         }
@@ -289,16 +279,17 @@ impl Planner<'_> {
         &mut self,
         first: String,
         mut document: DrainPreflight,
-        mut after: Option<Changes>,
+        mut after: Successors,
         left: &mut Vec<String>,
         most: usize,
-    ) -> (Vec<String>, DrainPreflight, Option<Changes>) {
+    ) -> (Vec<String>, DrainPreflight, Successors) {
         let mut step = vec![first];
         let mut place = 0;
         while step.len() < most && place < left.len() {
             let node = left[place].clone();
             place += 1;
-            let member = |node: &String| control_plane::may_belong(self.now.snapshot(), node);
+            let member =
+                |node: &String| control_plane::may_belong(self.sequence.current().snapshot(), node);
             if member(&node) && step.iter().any(member) {
                 continue;
             }

@@ -36,6 +36,7 @@ pub mod preflight;
 mod remaining;
 mod replacements;
 mod rows;
+pub mod sequence;
 pub mod serving;
 mod unanswered;
 mod unschedulable;

@@ -4,7 +4,6 @@
 
 use typed_arena::Arena;
 
-use crate::checks::assessed;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
 use crate::document::outcome::DrainOutcome;
@@ -15,6 +14,7 @@ use crate::simulation::before::Before;
 
 use super::in_turn;
 use super::preflight::{self, Request, Wanted};
+use super::sequence::{Sequence, Tally};
 
 /// Maximum number of cluster states carried over from one drain to the next.
 const FUTURES: usize = 4;
@@ -26,7 +26,8 @@ pub fn assess(snapshot: &Snapshot, request: &Request, wanted: Wanted) -> DrainPr
     let all = Arena::new();
     let found = install::find(snapshot, request.release.as_deref(), request.namespace.as_deref());
     let start = Before::new(snapshot);
-    let mut clusters = vec![start.clone()];
+    let mut sequence = Sequence::new(start.clone(), &all);
+    let mut tally = Tally::default();
     let mut whole: Option<DrainPreflight> = None;
     let mut sure = true;
     for (index, node) in request.nodes.iter().enumerate() {
@@ -35,26 +36,21 @@ pub fn assess(snapshot: &Snapshot, request: &Request, wanted: Wanted) -> DrainPr
             later: request.nodes[index + 1..].to_vec(),
             ..request.clone()
         };
-        let mut documents = Vec::new();
-        let mut after = Vec::new();
+
         let wanted = Wanted { futures: if alone.later.is_empty() { 0 } else { futures }, ..wanted };
-        for cluster in &clusters {
-            let (document, next) = preflight::judge(cluster, &found, &alone, wanted);
-            documents.push(document);
-            after.push(next.into_iter().map(|changes| (cluster, changes)).collect());
-        }
-        let Some(turn) = merged(documents, sure) else { break };
+        let (first, others, successors) = sequence.drain(&found, &alone, wanted);
+        let mut turn = merged(first, others, sure);
+        tally.add_unknowns(&turn);
+        tally.add_findings(std::mem::take(&mut turn.findings));
         sure &= turn.drain.outcome == DrainOutcome::Finishes;
         whole = Some(match whole {
             None => turn,
             Some(before) => appended(before, turn),
         });
-        let after = firsts(after, futures).into_iter();
-        clusters =
-            after.map(|(cluster, changes)| changes.make(Before::clone(cluster), &all)).collect();
-        if clusters.is_empty() {
+        if successors.is_empty() {
             break;
         }
+        sequence = sequence.advance(successors);
     }
     let mut document = whole.unwrap_or_else(|| {
         preflight::judge(&start, &install::Found::None, request, Wanted::default()).0
@@ -67,11 +63,10 @@ pub fn assess(snapshot: &Snapshot, request: &Request, wanted: Wanted) -> DrainPr
             why: Some("an earlier drain does not finish".to_owned()),
         });
     }
-    assessed::sort(&mut document.findings);
+    document.findings.extend(tally.take_findings());
     document.verdict = Verdict::of(&document.findings);
-    if document.verdict != Verdict::Unknown {
-        document.header.provided = None;
-    }
+    document.header.provided = tally.provided(document.verdict);
+    document.not_assessed = tally.not_assessed();
     document.nodes.clone_from(&request.nodes);
     let (cordoned, schedulable) = request.by_cordon(snapshot);
     (document.uncordon, document.cordoned) = (None, cordoned);
@@ -92,11 +87,8 @@ pub fn assess(snapshot: &Snapshot, request: &Request, wanted: Wanted) -> DrainPr
 ///
 /// A finding keeps its certainty only if all documents agree on it and the earlier drains finish
 /// (`sure`). Otherwise it is downgraded to possible.
-fn merged(documents: Vec<DrainPreflight>, sure: bool) -> Option<DrainPreflight> {
-    let count = documents.len();
-    let mut documents = documents.into_iter();
-    let mut first = documents.next()?;
-    let others: Vec<DrainPreflight> = documents.collect();
+fn merged(mut first: DrainPreflight, others: Vec<DrainPreflight>, sure: bool) -> DrainPreflight {
+    let count = others.len() + 1;
     let same = |a: &Finding, b: &Finding| a.code == b.code && a.object == b.object;
     let mut findings: Vec<Finding> = Vec::new();
     for candidate in first.findings.iter().chain(others.iter().flat_map(|other| &other.findings)) {
@@ -163,9 +155,7 @@ fn merged(documents: Vec<DrainPreflight>, sure: bool) -> Option<DrainPreflight> 
                 .collect::<Vec<_>>(),
         );
     }
-    first.not_assessed.sort();
-    first.not_assessed.dedup();
-    Some(first)
+    first
 }
 
 /// Downgrades a finding to possible, and its severity from unsafe to at-risk.
@@ -177,34 +167,8 @@ fn possible(finding: Finding) -> Finding {
     Finding { severity, certainty: Certainty::Possible, ..finding }
 }
 
-/// Takes up to `most` items from the lists in round-robin order.
-fn firsts<T>(lists: Vec<Vec<T>>, most: usize) -> Vec<T> {
-    let mut lists: Vec<_> = lists.into_iter().map(Vec::into_iter).collect();
-    let mut taken = Vec::new();
-    while taken.len() < most {
-        let before = taken.len();
-        taken.extend(lists.iter_mut().filter_map(Iterator::next));
-        if taken.len() == before {
-            break;
-        }
-    }
-    taken.truncate(most);
-    taken
-}
-
-/// Appends the next drain's document. Of two matching findings, the more severe one is kept.
+/// Appends the rows and the outcome of the next drain.
 fn appended(mut before: DrainPreflight, turn: DrainPreflight) -> DrainPreflight {
-    for finding in turn.findings {
-        match before
-            .findings
-            .iter_mut()
-            .find(|known| known.code == finding.code && known.object == finding.object)
-        {
-            Some(known) if finding.severity > known.severity => *known = finding,
-            Some(_) => {}
-            None => before.findings.push(finding),
-        }
-    }
     if turn.drain.outcome > before.drain.outcome {
         before.drain.outcome = turn.drain.outcome;
         before.drain.certainty = turn.drain.certainty;
@@ -228,10 +192,6 @@ fn appended(mut before: DrainPreflight, turn: DrainPreflight) -> DrainPreflight 
         load.after = turn.after;
     }
     before.after = turn.after;
-    before.header.provided =
-        Provided::all(before.header.provided.iter().chain(&turn.header.provided));
-    before.not_assessed.extend(turn.not_assessed);
-    before.not_assessed.sort();
-    before.not_assessed.dedup();
+
     before
 }

@@ -3,6 +3,7 @@
 
 use fastrand::Rng;
 
+use crate::checks::drain::preflight;
 use crate::document::drained_by::DrainedBy;
 use crate::document::kubectl::Kubectl;
 use crate::kubernetes::drain::DrainFlags;

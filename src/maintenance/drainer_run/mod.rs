@@ -22,7 +22,8 @@ use typed_arena::Arena;
 
 use crate::catalog::drainers::{self, Drainer, End, NewNode, OldNode, Pods};
 use crate::checks::assessed::{header, sort};
-use crate::checks::drain::preflight::{self, Request, Wanted};
+use crate::checks::drain::preflight::{Request, Wanted};
+use crate::checks::drain::sequence::{Sequence, Successors};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::downtime::Downtime;
 use crate::document::each::{DrainPreflights, NodePreflight, of_node};
@@ -33,7 +34,6 @@ use crate::document::run::DrainerRun;
 use crate::gpustack::install::Found;
 use crate::remediation;
 use crate::simulation::before::Before;
-use crate::simulation::successor::Changes;
 
 /// Parameters of the run to simulate.
 #[derive(Clone, Copy, Debug)]
@@ -204,7 +204,9 @@ impl<'a> Run<'a> {
         }
         let before =
             remediation::at_rest(Before::new(self.arena.alloc(self.now.clone())), self.arena);
-        let (mut document, after) = self.judge(&before, nodes, false);
+        let snapshot = before.snapshot();
+        let sequence = Sequence::new(before, self.arena);
+        let (mut document, after) = self.judge(&sequence, nodes, false);
         let mut end =
             (document.drain.outcome != DrainOutcome::Finishes).then_some(document.drain.certainty);
         if drainer.pods == Pods::Movable && document.after.pending_pods.least > 0 {
@@ -213,7 +215,7 @@ impl<'a> Run<'a> {
         }
         let mut turn = Turn {
             nodes: nodes.to_vec(),
-            downtime: remediation::downtime(&document, before.snapshot(), &self.request),
+            downtime: remediation::downtime(&document, snapshot, &self.request),
             document,
             end,
             forced: Vec::new(),
@@ -223,13 +225,13 @@ impl<'a> Run<'a> {
             (_, End::Breaks) if end.is_some() || drainer.pods == Pods::Killed => {
                 let stays = |row: &&EvictionRow| matches!(row.action, Action::Stuck | Action::Fail);
                 turn.forced = turn.document.evictions.iter().filter(stays).cloned().collect();
-                let (document, after) = self.judge(&before, nodes, true);
-                turn.downtime = remediation::downtime(&document, before.snapshot(), &self.request);
+                let (document, after) = self.judge(&sequence, nodes, true);
+                turn.downtime = remediation::downtime(&document, snapshot, &self.request);
                 turn.document = document;
                 turn.end = None;
-                self.go_on(before, after, nodes);
+                self.go_on(&sequence.advance(after), nodes);
             }
-            (None | Some(Certainty::Possible), _) => self.go_on(before, after, nodes),
+            (None | Some(Certainty::Possible), _) => self.go_on(&sequence.advance(after), nodes),
             (Some(Certainty::Certain), _) => self.now = untouched,
         }
         turn
@@ -237,10 +239,10 @@ impl<'a> Run<'a> {
 
     fn judge(
         &self,
-        before: &Before<'a>,
+        sequence: &Sequence<'a>,
         nodes: &[String],
         forced: bool,
-    ) -> (DrainPreflight, Option<Changes>) {
+    ) -> (DrainPreflight, Successors) {
         let mut request = Request { nodes: nodes.to_vec(), ..self.request.clone() };
         request.flags.disable_eviction = forced;
         request.flags.in_parallel = nodes.len() > 1;
@@ -252,17 +254,13 @@ impl<'a> Run<'a> {
             request.flags.timeout = None;
         }
         let wanted = Wanted { futures: 1, brief: true, quick: false };
-        let (document, after) = preflight::judge(before, self.found, &request, wanted);
-        (document, after.into_iter().next())
+        let (document, _, after) = sequence.drain(self.found, &request, wanted);
+        (document, after)
     }
 
     /// Advances the simulated cluster to its state after the turn of `nodes`.
-    fn go_on(&mut self, before: Before<'a>, after: Option<Changes>, nodes: &[String]) {
-        let next = match after {
-            Some(changes) => changes.make(before, self.arena),
-            None => before,
-        };
-        self.now = next.snapshot().clone();
+    fn go_on(&mut self, next: &Sequence<'a>, nodes: &[String]) {
+        self.now = next.current().snapshot().clone();
         if self.asked.drainer.old_node == OldNode::Gone {
             cluster::remove(&mut self.now, nodes);
             if self.asked.drainer.new_node == NewNode::Last {

@@ -5,17 +5,18 @@ use std::collections::BTreeSet;
 use typed_arena::Arena;
 
 use crate::catalog::drainers::{self, Demand, Drainer, NewNode, OldNode, Pods, Setting};
-use crate::checks::assessed::{header, sort};
+use crate::checks::assessed::header;
 use crate::checks::budgets::demand;
+use crate::checks::drain::sequence::Tally;
 use crate::checks::{count, finding, object};
 use crate::cluster::objects::{Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::{Assumed, Snapshot};
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, Helps, NotAssessed, Remedy, Severity, Verdict};
+use crate::document::finding::{Certainty, Finding, Helps, Remedy, Severity, Verdict};
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{DrainResult, EvictionRow, NodeResult, Span};
-use crate::document::provided::Provided;
+
 use crate::document::run::{DrainerInfo, DrainerRun, ForcedPod, RunStep, SettingInfo};
 use crate::gpustack::install::Found;
 use crate::kubernetes::drain;
@@ -66,8 +67,7 @@ pub(super) fn document(
 ) -> DrainerRun {
     let (drainer, request) = (asked.drainer, asked.request);
     let mut findings: Vec<Finding> = Vec::new();
-    let mut not_assessed: BTreeSet<NotAssessed> = BTreeSet::new();
-    let mut open: Vec<Provided> = Vec::new();
+    let mut tally = Tally::default();
     findings.extend(refusing.iter().map(|budget| refusal(drainer, budget)));
     for turn in &turns {
         findings.extend(turn.forced.iter().map(ForcedPod::of).map(|pod| forced(drainer, &pod)));
@@ -77,8 +77,7 @@ pub(super) fn document(
         findings.extend(
             turn.document.findings.iter().filter(counts).map(|finding| advised(asked, finding)),
         );
-        not_assessed.extend(turn.document.not_assessed.iter().cloned());
-        open.extend(turn.document.header.provided.clone());
+        tally.add_unknowns(&turn.document);
     }
     let lost = match drainer.loses_disks() && refusing.is_empty() {
         true => cluster::local_claims(end.snapshot, &request.nodes),
@@ -89,11 +88,11 @@ pub(super) fn document(
     for finding in &mut findings {
         finding.accepted = request.accept.iter().any(|accepted| accepted.covers(finding));
     }
-    sort(&mut findings);
+    tally.add_findings(findings);
+    let mut findings = tally.take_findings();
+    // Each node reports the same unread kind.
     findings.dedup_by(|one, other| {
-        one.code == other.code
-            && (one.object == other.object
-                || one.code == Code::NotAssessed && one.message == other.message)
+        one.code == Code::NotAssessed && other.code == one.code && one.message == other.message
     });
     let verdict = Verdict::of(&findings);
     let stopped: Vec<&Turn> = turns.iter().filter(|turn| turn.end.is_some()).collect();
@@ -109,7 +108,7 @@ pub(super) fn document(
     let first = request.nodes.first().and_then(|name| end.snapshot.nodes.find("", name));
     DrainerRun {
         header: Header {
-            provided: Provided::all(open.iter()).filter(|_| verdict == Verdict::Unknown),
+            provided: tally.provided(verdict),
             ..with_open(drainer, header("DrainerRun", end.snapshot, end.found.one()))
         },
         by: drainer_info(drainer),
@@ -145,7 +144,7 @@ pub(super) fn document(
         ways: Vec::new(),
         no_way_out: Vec::new(),
         findings,
-        not_assessed: not_assessed.into_iter().collect(),
+        not_assessed: tally.not_assessed(),
     }
 }
 

@@ -1,0 +1,136 @@
+//! Simulates consecutive drains, each on the cluster that the previous one leaves.
+//!
+//! `--one-by-one`, `drain-plan` and `--by` all step through nodes with a [`Sequence`], and collect
+//! the results in a [`Tally`].
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use typed_arena::Arena;
+
+use crate::checks::assessed;
+use crate::cluster::snapshot::Snapshot;
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, NotAssessed, ObjectRef, Verdict};
+use crate::document::preflight::DrainPreflight;
+use crate::document::provided::Provided;
+use crate::gpustack::install::Found;
+use crate::simulation::before::Before;
+use crate::simulation::successor::Changes;
+
+use super::preflight::{self, Request, Wanted};
+
+/// The possible states of a cluster after the drains so far.
+pub struct Sequence<'a> {
+    arena: &'a Arena<Snapshot>,
+    /// The most likely state.
+    first: Before<'a>,
+    others: Vec<Before<'a>>,
+}
+
+/// The ways in which a drain may leave the cluster, each with the index of its starting state.
+/// Empty if the drain does not finish.
+#[derive(Debug, Default)]
+pub struct Successors(Vec<(usize, Changes)>);
+
+impl Successors {
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+}
+
+impl<'a> Sequence<'a> {
+    /// Starts a sequence. Later states are allocated in `arena`.
+    pub fn new(start: Before<'a>, arena: &'a Arena<Snapshot>) -> Self {
+        Self { arena, first: start, others: Vec::new() }
+    }
+
+    /// Returns the most likely current state.
+    pub fn current(&self) -> &Before<'a> {
+        &self.first
+    }
+
+    /// Simulates a drain in every current state. Returns the result for the most likely state, the
+    /// results for the others, and up to `wanted.futures` successors.
+    pub fn drain(
+        &self,
+        found: &Found<'_>,
+        request: &Request,
+        wanted: Wanted,
+    ) -> (DrainPreflight, Vec<DrainPreflight>, Successors) {
+        let (document, changes) = preflight::judge(&self.first, found, request, wanted);
+        let (others, more): (Vec<_>, Vec<_>) =
+            self.others.iter().map(|state| preflight::judge(state, found, request, wanted)).unzip();
+        let lists = std::iter::once(changes).chain(more).enumerate();
+        let mut ranked = Vec::from_iter(lists.flat_map(|(state, list)| {
+            list.into_iter().enumerate().map(move |(rank, changes)| (rank, state, changes))
+        }));
+        // Take the likeliest successor of every state before the second of any.
+        ranked.sort_by_key(|(rank, state, _)| (*rank, *state));
+        let kept = ranked.into_iter().take(wanted.futures);
+        (document, others, Successors(kept.map(|(_, state, changes)| (state, changes)).collect()))
+    }
+
+    /// Moves on to the states after a drain and its uncordon. Without successors, nothing changes.
+    pub fn advance(self, Successors(mut successors): Successors) -> Self {
+        if successors.is_empty() {
+            return self;
+        }
+        let (origin, changes) = successors.remove(0);
+        let arena = self.arena;
+        let mut states = vec![self.first];
+        states.extend(self.others);
+        let others = successors.into_iter();
+        let others = others.map(|(origin, it)| it.make(states[origin].clone(), arena)).collect();
+        // The indexes of a large cluster are expensive to copy, so the last user takes them over.
+        Self { arena, first: changes.make(states.swap_remove(origin), arena), others }
+    }
+}
+
+/// The findings and unknowns of several drains.
+#[derive(Debug, Default)]
+pub struct Tally {
+    findings: Vec<Finding>,
+    /// Position of each finding in `findings`.
+    positions: BTreeMap<(Code, ObjectRef), usize>,
+    not_assessed: BTreeSet<NotAssessed>,
+    provided: Vec<Provided>,
+}
+
+impl Tally {
+    /// Adds findings. Of two with the same code and object, the more severe one is kept.
+    pub fn add_findings(&mut self, findings: impl IntoIterator<Item = Finding>) {
+        for finding in findings {
+            let next = self.findings.len();
+            let key = (finding.code, finding.object.clone());
+            match self.findings.get_mut(*self.positions.entry(key).or_insert(next)) {
+                Some(known) if finding.severity > known.severity => *known = finding,
+                Some(_) => {}
+                None => self.findings.push(finding),
+            }
+        }
+    }
+
+    /// Adds what a drain could not assess.
+    pub fn add_unknowns(&mut self, document: &DrainPreflight) {
+        self.not_assessed.extend(document.not_assessed.iter().cloned());
+        self.provided.extend(document.header.provided.clone());
+    }
+
+    /// Returns the conditions of all drains, if they are what makes the verdict `unknown`.
+    pub fn provided(&self, verdict: Verdict) -> Option<Provided> {
+        Provided::all(self.provided.iter()).filter(|_| verdict == Verdict::Unknown)
+    }
+
+    /// Returns what was not assessed, sorted.
+    pub fn not_assessed(&self) -> Vec<NotAssessed> {
+        self.not_assessed.iter().cloned().collect()
+    }
+
+    /// Removes the findings, and returns them with the most severe first.
+    pub fn take_findings(&mut self) -> Vec<Finding> {
+        self.positions.clear();
+        let mut findings = std::mem::take(&mut self.findings);
+        assessed::sort(&mut findings);
+        findings
+    }
+}
