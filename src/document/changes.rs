@@ -1,4 +1,4 @@
-//! What is new and what is gone between two answers to the same question.
+//! Compares two results of the same command to find new and resolved problems.
 
 use std::collections::BTreeSet;
 
@@ -6,11 +6,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::document::finding::{ObjectRef, Severity};
 
-/// The letters and digits of the names that the API server makes up
+/// The characters that the API server uses in generated names
 /// (`k8s.io/apimachinery/pkg/util/rand/rand.go`, alphanums).
 const MADE_UP: &str = "bcdfghjklmnpqrstvwxz2456789";
 
-/// What is compared of a document, whichever command printed it.
+/// The fields of a result that are compared, for any command.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Answered {
@@ -18,10 +18,10 @@ pub struct Answered {
     pub kind: String,
     /// When the cluster was read.
     pub observed_at: Option<String>,
-    /// Flags of the drain that it holds for.
+    /// The drain flags that the result applies to.
     #[serde(default)]
     pub flags: Vec<String>,
-    /// The nodes, where it has a row for each.
+    /// Per-node outcomes; empty if the document has none.
     #[serde(default)]
     nodes: Vec<Drained>,
     findings: Vec<Known>,
@@ -34,7 +34,8 @@ struct Drained {
     certainty: String,
 }
 
-/// A finding, as far as it is compared. Its code may be one of another version of this tool.
+/// The compared fields of a finding. The code is a string because it may come from another version
+/// of this tool.
 #[derive(Debug, Deserialize)]
 struct Known {
     code: String,
@@ -80,7 +81,7 @@ pub struct Changes {
 }
 
 impl Changes {
-    /// What the later answer says and the earlier does not, and the other way round.
+    /// Returns the problems that appeared or were resolved between `before` and `now`.
     pub fn between(before: &Answered, now: &Answered) -> Self {
         let open = |known: &&Known| !known.accepted && known.severity != Severity::Unknown;
         let came = now.counted().filter(open).filter(|known| !before.says(known));
@@ -100,7 +101,7 @@ impl Answered {
         self.findings.iter().filter(|known| known.severity > Severity::Info)
     }
 
-    /// Whether something that could change it is not known.
+    /// Returns whether any finding has the severity `unknown`.
     pub fn is_open(&self) -> bool {
         self.counted().any(|known| known.severity == Severity::Unknown)
     }
@@ -109,14 +110,16 @@ impl Answered {
         self.counted().any(|known| known.cause() == other.cause())
     }
 
-    /// Whether it has the cause, and as bad.
+    /// Returns whether this result has a finding with the same cause and at least the same
+    /// severity.
     fn says(&self, other: &Known) -> bool {
         let as_bad =
             |known: &Known| known.severity >= other.severity && known.severity != Severity::Unknown;
         self.counted().any(|known| known.cause() == other.cause() && as_bad(known))
     }
 
-    /// Whether a finding that is missing is no longer true: its node was asked about, and is known.
+    /// Returns whether the absence of `known` from this result proves that it is resolved. That
+    /// requires that its node was checked and that no `unknown` finding applies to the node.
     fn tells_of(&self, known: &Known) -> bool {
         let asked = match &known.node {
             Some(name) if !self.nodes.is_empty() => self.nodes.iter().any(|row| row.node == *name),
@@ -140,19 +143,19 @@ impl Answered {
 }
 
 impl Known {
-    /// What stays the same while pods move from node to node.
+    /// Returns a key that identifies the problem even when pods move between nodes.
     fn cause(&self) -> (&str, &str, Option<&str>, &str) {
         let object = &self.object;
         let name = match object.kind.as_str() {
             "Pod" => given_name(&object.name),
-            // A finding about the node itself.
+            // Only pod names have a generated suffix to strip.
             _ => &object.name,
         };
         (&self.code, &object.kind, object.namespace.as_deref(), name)
     }
 }
 
-/// The name of a pod without what its controllers made up: `web` of `web-74f7d7bd55-gq6tc`.
+/// Strips the generated suffixes from a pod name: `web-74f7d7bd55-gq6tc` becomes `web`.
 fn given_name(name: &str) -> &str {
     let cut = |name: &str, length: std::ops::RangeInclusive<usize>| {
         let (start, end) = name.rsplit_once('-')?;
@@ -163,7 +166,7 @@ fn given_name(name: &str) -> &str {
     &name[..cut(&name[..set], 8..=10).unwrap_or(set)]
 }
 
-/// One entry for each cause, worst first, with all nodes that show it.
+/// Groups findings by cause, worst first. Each entry lists all nodes that show the problem.
 fn causes<'a>(
     known: impl Iterator<Item = &'a Known>,
     turned: impl Fn(&str) -> bool,
@@ -201,7 +204,8 @@ mod tests {
 
     use super::*;
 
-    /// An answer about n1 and n2 with findings of `code severity kind/name node`.
+    /// Builds a result for nodes n1 and n2. Each finding is written as `code severity kind/name
+    /// node`.
     fn answer(findings: &[&str], hangs: &[&str]) -> Answered {
         let finding = |text: &&str| {
             let words: Vec<&str> = text.split(' ').collect();
@@ -256,7 +260,7 @@ mod tests {
             |before, now| Changes::between(&answer(&[before], &[]), &answer(&[now], &[])).new.len();
         assert_eq!((between(mild, bad), between(bad, mild), between(bad, bad)), (1, 0, 0));
         assert_eq!(between(mild, "single-replica unsafe D/db n1 accepted"), 0);
-        // What was not known is no proof that it was there.
+        // An earlier `unknown` does not prove that the problem already existed.
         assert_eq!(between("single-replica unknown D/db n1", mild), 1);
     }
 

@@ -75,7 +75,7 @@ pub struct Reboot {
 impl Eq for Reboot {}
 
 impl Reboot {
-    /// What it takes, in one sentence; nothing where it takes nothing.
+    /// Returns the message of the most important finding, or `None` if there are no findings.
     pub fn text(&self) -> Option<&str> {
         let worst = Finding::deciding(&self.findings).or(self.findings.first());
         worst.map(|finding| finding.message.as_str())

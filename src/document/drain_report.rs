@@ -89,7 +89,7 @@ pub struct Cordon {
 }
 
 impl Outcome {
-    /// The exit code.
+    /// Returns the process exit code.
     pub const fn exit(self) -> u8 {
         match self {
             Self::Drained => 0,

@@ -38,7 +38,7 @@ pub struct Explained {
 }
 
 impl Explanation {
-    /// These codes, explained.
+    /// Builds the explanations of `codes`.
     pub fn of(codes: &[Code]) -> Self {
         let explained = |code: &Code| Explained {
             code: *code,

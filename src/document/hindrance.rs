@@ -1,4 +1,4 @@
-//! What makes a way out impossible.
+//! Reasons why no fix can be offered for a drain.
 
 use std::fmt;
 
@@ -6,16 +6,16 @@ use serde::{Serialize, Serializer};
 
 use crate::document::words::some_in_words;
 
-/// A reason for which there is no way out, or none without downtime. In documents it is a sentence.
+/// A reason why there is no fix, or none without downtime. It is serialized as a sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hindrance {
-    /// Names of the workloads that it concerns; empty if the reason names its own subject.
+    /// Names of the affected workloads; empty if the reason names its own subject.
     pub workloads: Vec<String>,
     pub why: String,
 }
 
 impl Hindrance {
-    /// One for all workloads that have the same reason.
+    /// Merges entries that have the same reason.
     pub fn grouped<'a>(all: impl Iterator<Item = &'a Self>) -> Vec<Self> {
         let mut groups: Vec<Self> = Vec::new();
         for one in all {

@@ -1,10 +1,9 @@
-//! Command lines that can be pasted, and reach the cluster that was asked.
+//! Builds command lines that the user can paste and that target the same cluster as this run.
 
 use crate::text::arguments;
 use crate::text::shell::shell_quote;
 
-/// How the user reaches the cluster: kubectl with the connection flags that were given; and what
-/// was asked.
+/// The connection flags and the command of the current run, used to build suggested commands.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Kubectl {
     flags: Vec<String>,
@@ -12,12 +11,12 @@ pub struct Kubectl {
 }
 
 impl Kubectl {
-    /// kubectl with these flags, each quoted already where it needs it.
+    /// Creates a builder from connection flags that are already shell-quoted.
     pub fn new(flags: Vec<String>) -> Self {
         Self { flags, question: Vec::new() }
     }
 
-    /// The same, where this command of ours was given.
+    /// Records the current subcommand and its arguments.
     pub fn asking(self, question: impl IntoIterator<Item = String>) -> Self {
         Self { question: question.into_iter().collect(), ..self }
     }
@@ -35,7 +34,8 @@ impl Kubectl {
         format!("{snapshot} | kubectl gpustack-ha {question} -f -")
     }
 
-    /// A command line that has the API server try the preflight that was asked, or else that of a node.
+    /// Returns a command line that repeats the current preflight with `--dry-run=server`. If the
+    /// current command is not a preflight, the line runs one for `node`.
     pub fn dry_run(&self, node: &str) -> String {
         const FLAG: &str = "--dry-run=server";
         let mut words = vec!["kubectl", "gpustack-ha", "drain-preflight"];
@@ -50,7 +50,7 @@ impl Kubectl {
         Vec::from_iter(words.chain(self.flags.iter().cloned())).join(" ")
     }
 
-    /// A command line: kubectl, the connection flags, then the words, quoted where needed.
+    /// Returns a kubectl command line with the connection flags and the shell-quoted `words`.
     pub fn line<I: IntoIterator<Item = S>, S: AsRef<str>>(&self, words: I) -> String {
         let mut line = vec!["kubectl".to_owned()];
         line.extend(self.flags.iter().cloned());
@@ -58,13 +58,13 @@ impl Kubectl {
         line.join(" ")
     }
 
-    /// kubectl and the connection flags, each quoted where it needs it.
+    /// Returns `kubectl` followed by the shell-quoted connection flags.
     pub fn words(&self) -> Vec<String> {
         std::iter::once("kubectl".to_owned()).chain(self.flags.iter().cloned()).collect()
     }
 
-    /// A command line of kubectl, or of a program that takes the same connection flags after its
-    /// arguments; `None` without words.
+    /// Returns a command line for the program in `words[0]`, or `None` if `words` is empty. A
+    /// program other than kubectl gets the connection flags after its arguments.
     pub fn program(&self, words: &[String]) -> Option<String> {
         let (program, arguments) = words.split_first()?;
         if program == "kubectl" {
@@ -75,7 +75,7 @@ impl Kubectl {
     }
 }
 
-/// The commands with those as one that scale several workloads alike.
+/// Merges `scale` commands that differ only in the workload. Other commands are kept as they are.
 pub fn together<'a>(commands: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut groups: Vec<(Vec<&str>, usize, Vec<&str>)> = Vec::new();
     for command in commands {

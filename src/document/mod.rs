@@ -1,4 +1,8 @@
-//! What an answer is made of.
+//! The result types of all commands.
+//!
+//! A document is the complete result of a command as a value. It is serialized for `-o json` and
+//! `-o yaml`, and rendered for the other formats. Doc comments on serialized types become the
+//! descriptions in `docs/schema/`.
 
 pub mod accelerators;
 pub mod accepted;

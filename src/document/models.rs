@@ -43,12 +43,12 @@ pub struct ServedModel {
 }
 
 impl ServedModel {
-    /// Whether no other replica runs.
+    /// Returns whether the model is known to have no other replica.
     pub fn alone(&self) -> bool {
         self.replicas_on.as_ref().is_some_and(Vec::is_empty)
     }
 
-    /// Where it runs, in one sentence.
+    /// Describes in one sentence where the model runs.
     pub fn told(&self) -> String {
         let spans = match self.spans.as_slice() {
             [] => String::new(),

@@ -88,7 +88,7 @@ pub struct OtherDrainer {
 }
 
 impl OtherDrainer {
-    /// The run in short.
+    /// Summarizes `run`.
     pub fn of(run: &DrainerRun) -> Self {
         Self {
             name: run.by.name,
@@ -148,7 +148,7 @@ pub struct ForcedPod {
 }
 
 impl ForcedPod {
-    /// By its row. One that moved before goes by the name of the first.
+    /// Builds the entry from an eviction row. A pod that already moved keeps its original name.
     pub fn of(row: &EvictionRow) -> Self {
         Self {
             namespace: row.namespace.clone(),
@@ -196,13 +196,13 @@ pub struct SettingInfo {
 }
 
 impl DrainerRun {
-    /// What goes down, and until when.
+    /// Returns the distinct outages of all steps.
     pub fn downtime(&self) -> Vec<Downtime> {
         let all: BTreeSet<&Downtime> = self.steps.iter().flat_map(|step| &step.downtime).collect();
         all.into_iter().cloned().collect()
     }
 
-    /// How it ends and why, in one sentence.
+    /// Returns one sentence that says how the run ends and why.
     pub fn answer(&self) -> String {
         let who = self.by.subject.clone();
         let why = self.drain.why.trim_end_matches('.');
@@ -210,14 +210,14 @@ impl DrainerRun {
         let verb = |certain: &str, possible: &str| {
             if may { format!("may {possible}") } else { certain.to_owned() }
         };
-        // For the sake of some pods it does not even begin.
+        // Some pods keep the drainer from starting at all, so its timeout does not apply.
         let begins = self.by.end == "breaks"
             || !self.findings.iter().any(|finding| finding.code == Code::PodAwaited);
         let after = match self.by.patience_minutes {
             Some(time) if time > 0 && begins => format!(" after {}", minutes(time)),
             _ => String::new(),
         };
-        // The others of its pool can still stop it.
+        // If only part of the pool was checked, its other nodes can still block the run.
         let finishes = match self.whole_pool {
             Some(_) => format!("gets past {}", crate::document::words::nodes(&self.nodes)),
             None => "finishes".to_owned(),
@@ -256,7 +256,7 @@ impl DrainerRun {
                 let mut pods: Vec<String> = self.forced.iter().map(|pod| pod.pod.clone()).collect();
                 pods.dedup();
                 let all = some_of(&pods, NAMED);
-                // Others ask by an annotation to be left alone.
+                // Pods without a PDB are protected by an annotation instead.
                 let budgets = self.forced.iter().all(|pod| !pod.budgets.is_empty());
                 let how = match pods.len() {
                     _ if !budgets => "anyway",

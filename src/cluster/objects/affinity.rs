@@ -1,4 +1,4 @@
-//! What a pod says of the node that it wants, and of its neighbours.
+//! Scheduling constraints of a pod: affinity, tolerations and topology spread.
 
 use super::slim::slim;
 use super::{LabelSelector, SelectorRequirement};
@@ -6,27 +6,24 @@ use super::{LabelSelector, SelectorRequirement};
 slim! {
     /// Affinity rules of a pod.
     struct Affinity {
-        /// Affinity to nodes.
         node_affinity: NodeAffinity,
-        /// Affinity to pods.
         pod_affinity: PodAffinity,
-        /// Anti-affinity to pods.
         pod_anti_affinity: PodAffinity,
     }
 
-    /// Affinity to nodes.
+    /// Node affinity rules of a pod.
     struct NodeAffinity {
         /// What the node must match at scheduling time.
         required_during_scheduling_ignored_during_execution: Option<NodeSelector>,
-        /// What it is preferred for.
+        /// Terms that raise the score of matching nodes.
         preferred_during_scheduling_ignored_during_execution: Vec<PreferredSchedulingTerm>,
     }
 
-    /// What a node is preferred for.
+    /// A weighted node affinity preference.
     struct PreferredSchedulingTerm {
         /// From 1 to 100.
         weight: i64,
-        /// What it matches.
+        /// The term that a node must match to get the weight.
         preference: NodeSelectorTerm,
     }
 
@@ -47,24 +44,24 @@ slim! {
     struct PodAffinity {
         /// Terms that must all hold at scheduling time.
         required_during_scheduling_ignored_during_execution: Vec<PodAffinityTerm>,
-        /// Terms for which a node is preferred.
+        /// Terms that only affect the score of a node.
         preferred_during_scheduling_ignored_during_execution: Vec<WeightedPodAffinityTerm>,
     }
 
-    /// A term for which a node is preferred.
+    /// A weighted pod affinity or anti-affinity preference.
     struct WeightedPodAffinityTerm {
         /// From 1 to 100.
         weight: i64,
         pod_affinity_term: PodAffinityTerm,
     }
 
-    /// One term of affinity to pods.
+    /// A pod affinity or anti-affinity term.
     struct PodAffinityTerm {
-        /// Pods meant; absent matches none.
+        /// Selects the pods; absent matches none.
         label_selector: Option<LabelSelector>,
-        /// Namespaces meant; empty with no selector means the pod's own.
+        /// Namespaces to search. If empty and there is no selector, the pod's own namespace.
         namespaces: Vec<String>,
-        /// Namespaces meant, by label; an empty selector means all.
+        /// Selects namespaces by label; an empty selector matches all.
         namespace_selector: Option<LabelSelector>,
         /// Node label whose values are the domains.
         topology_key: String,
@@ -84,7 +81,7 @@ slim! {
         value: String,
         /// Effect; empty means all.
         effect: String,
-        /// How long a pod may stay on a node with a `NoExecute` taint; absent means for ever.
+        /// How long a pod may stay on a node with a `NoExecute` taint; absent means forever.
         toleration_seconds: Option<i64>,
     }
 
@@ -96,7 +93,7 @@ slim! {
         topology_key: String,
         /// `DoNotSchedule` or `ScheduleAnyway`.
         when_unsatisfiable: String,
-        /// Pods counted; absent and empty count none.
+        /// Selects the pods to count; an absent or empty selector counts none.
         label_selector: Option<LabelSelector>,
         /// Below this many domains the global minimum is 0.
         min_domains: Option<i64>,
@@ -110,7 +107,7 @@ slim! {
 }
 
 impl Affinity {
-    /// Gives back the room of terms that never came: most pods have one.
+    /// Releases the spare capacity of the term lists. Most pods have only one term.
     pub(super) fn shrink_to_fit(&mut self) {
         for group in [&mut self.pod_affinity, &mut self.pod_anti_affinity] {
             group.required_during_scheduling_ignored_during_execution.shrink_to_fit();

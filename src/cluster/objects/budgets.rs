@@ -1,4 +1,4 @@
-//! Disruption budgets.
+//! PodDisruptionBudgets (PDBs).
 
 use std::collections::BTreeMap;
 
@@ -6,50 +6,48 @@ use super::slim::slim;
 use super::{Condition, IntOrPercent, LabelSelector, Meta};
 
 slim! {
-    /// A disruption budget.
+    /// A PodDisruptionBudget (PDB).
     struct PodDisruptionBudget {
-        /// Group and version that it was written in, until [`PodDisruptionBudget::upgrade`].
+        /// The original API version. [`PodDisruptionBudget::upgrade`] clears it.
         api_version: String,
         metadata: Meta,
-        /// What is wanted.
         spec: PodDisruptionBudgetSpec,
-        /// What the disruption controller computed.
         status: PodDisruptionBudgetStatus,
     }
 
-    /// What is wanted of a disruption budget.
+    /// The spec of a PDB.
     struct PodDisruptionBudgetSpec {
-        /// Pods meant; absent matches none, empty all of the namespace.
+        /// Selects the pods. Absent matches none; empty matches every pod in the namespace.
         selector: Option<LabelSelector>,
         /// Healthy pods that must remain.
         min_available: Option<IntOrPercent>,
-        /// Pods that may be missing.
+        /// Maximum number of unavailable pods.
         max_unavailable: Option<IntOrPercent>,
         /// `IfHealthyBudget` (also when absent) or `AlwaysAllow`.
         unhealthy_pod_eviction_policy: Option<String>,
     }
 
-    /// What the disruption controller computed.
+    /// The status of a PDB, as computed by the disruption controller.
     struct PodDisruptionBudgetStatus {
-        /// Generation that the numbers belong to.
+        /// The generation that this status was computed for.
         observed_generation: i64,
         /// Evictions allowed now.
         disruptions_allowed: i64,
-        /// Healthy pods counted.
+        /// Number of healthy pods.
         current_healthy: i64,
-        /// Healthy pods wanted.
+        /// Minimum number of healthy pods.
         desired_healthy: i64,
         expected_pods: i64,
-        /// Evicted pods that were not yet seen to go.
+        /// Pods whose eviction was accepted, but whose deletion the controller has not seen yet.
         disrupted_pods: BTreeMap<String, serde_json::Value>,
-        /// Conditions, `DisruptionAllowed` among them.
+        /// Conditions, including `DisruptionAllowed`.
         conditions: Vec<Condition>,
     }
 }
 
 impl PodDisruptionBudget {
-    /// Says the same in `policy/v1`: an empty selector of `policy/v1beta1` selects no pod
-    /// (`pkg/apis/policy/helper.go`).
+    /// Converts the PDB to `policy/v1` semantics. In `policy/v1beta1`, an empty selector matches no
+    /// pods (`pkg/apis/policy/helper.go`).
     pub fn upgrade(&mut self) {
         let empty = |selector: &LabelSelector| *selector == LabelSelector::default();
         if std::mem::take(&mut self.api_version) == "policy/v1beta1"

@@ -1,4 +1,5 @@
-//! Whom the API server calls.
+//! Extensions that the API server calls: admission webhooks, aggregated APIs and CRD conversion
+//! webhooks.
 
 use super::slim::slim;
 use super::{Condition, LabelSelector, Meta, Present};
@@ -10,24 +11,23 @@ slim! {
         webhooks: Vec<Webhook>,
     }
 
-    /// A webhook.
+    /// An admission webhook.
     struct Webhook {
         name: String,
-        /// Where it is called.
         client_config: WebhookClientConfig,
-        /// What it is called for.
+        /// The operations and resources that it intercepts.
         rules: Vec<WebhookRule>,
         /// `Fail` (also when absent) or `Ignore`.
         failure_policy: Option<String>,
-        /// Namespaces it is called for.
+        /// Restricts the webhook to matching namespaces.
         namespace_selector: Option<LabelSelector>,
-        /// Objects it is called for.
+        /// Restricts the webhook to matching objects.
         object_selector: Option<LabelSelector>,
         /// CEL conditions.
         match_conditions: Vec<MatchCondition>,
         /// `Equivalent` (also when absent) or `Exact`.
         match_policy: Option<String>,
-        /// Seconds that a call may take; absent means 10.
+        /// Timeout of a call; absent means 10.
         timeout_seconds: Option<i64>,
     }
 
@@ -37,11 +37,11 @@ slim! {
         expression: String,
     }
 
-    /// Where a webhook is called.
+    /// The address of a webhook.
     struct WebhookClientConfig {
-        /// By a Service.
+        /// Set for a webhook behind a Service.
         service: Option<ServiceReference>,
-        /// By an address.
+        /// Set for a webhook that is called by URL.
         url: Option<String>,
     }
 
@@ -53,7 +53,7 @@ slim! {
         port: Option<i64>,
     }
 
-    /// What a webhook is called for.
+    /// The operations and resources that a webhook or an admission policy applies to.
     struct WebhookRule {
         /// `CREATE`, `UPDATE`, `DELETE`, `CONNECT` or `*`.
         operations: Vec<String>,
@@ -67,37 +67,34 @@ slim! {
         scope: Option<String>,
     }
 
-    /// A registration of an aggregated API.
+    /// An APIService, which registers an aggregated API.
     struct ApiService {
         metadata: Meta,
-        /// What is wanted.
         spec: ApiServiceSpec,
-        /// What is there.
         status: ApiServiceStatus,
     }
 
-    /// What is wanted of an aggregated API.
+    /// The spec of an APIService.
     struct ApiServiceSpec {
         group: String,
         version: String,
-        /// Service behind it; absent means the API server itself.
+        /// The backing Service; absent if the API server serves the group itself.
         service: Option<ServiceReference>,
     }
 
-    /// State of an aggregated API.
+    /// The status of an APIService.
     struct ApiServiceStatus {
-        /// Conditions, `Available` among them.
+        /// Conditions, including `Available`.
         conditions: Vec<Condition>,
     }
 
     /// A custom resource definition.
     struct CustomResourceDefinition {
         metadata: Meta,
-        /// What is wanted.
         spec: CustomResourceDefinitionSpec,
     }
 
-    /// What is wanted of a custom resource definition.
+    /// The spec of a CRD.
     struct CustomResourceDefinitionSpec {
         /// API group.
         group: String,
@@ -118,7 +115,7 @@ slim! {
     struct CustomResourceVersion {
         name: String,
         served: bool,
-        /// Whether objects are stored in it.
+        /// Whether this is the storage version.
         storage: bool,
         subresources: CustomResourceSubresources,
     }
@@ -137,7 +134,6 @@ slim! {
 
     /// A conversion webhook.
     struct ConversionWebhook {
-        /// Where it is called.
         client_config: WebhookClientConfig,
     }
 }

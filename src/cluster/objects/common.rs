@@ -1,4 +1,4 @@
-//! What many kinds have.
+//! Types that many kinds share: selectors, quantities and ports.
 
 use serde::{Deserialize, Deserializer, Serialize};
 
@@ -12,9 +12,9 @@ use super::slim::slim;
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize, Serialize,
 )]
 pub enum SelectorOperator {
-    /// The value is one of the listed.
+    /// The value is one of the listed values.
     In,
-    /// The key is absent or its value is none of the listed.
+    /// The key is absent, or its value is not listed.
     NotIn,
     /// The key is present.
     Exists,

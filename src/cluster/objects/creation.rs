@@ -1,4 +1,5 @@
-//! What decides whether a new pod is made, and what becomes of it.
+//! Objects that affect the admission of a new pod: quotas, limit ranges, service accounts, priority
+//! and runtime classes, and admission policies.
 
 use super::slim::slim;
 use super::{
@@ -6,26 +7,24 @@ use super::{
 };
 
 slim! {
-    /// A quota.
+    /// A ResourceQuota.
     struct ResourceQuota {
         metadata: Meta,
-        /// What is allowed.
         spec: ResourceQuotaSpec,
-        /// What is used.
         status: ResourceQuotaStatus,
     }
 
-    /// What a quota allows.
+    /// The spec of a ResourceQuota.
     struct ResourceQuotaSpec {
         /// Upper bounds by resource, such as `pods` or `requests.cpu`.
         hard: ResourceList,
-        /// Scopes that an object must all be in.
+        /// The quota tracks only objects that match all of these scopes.
         scopes: Vec<String>,
-        /// More scopes that it must be in.
+        /// Additional scopes that an object must match.
         scope_selector: ScopeSelector,
     }
 
-    /// Scopes of a quota that compare values.
+    /// Quota scopes expressed as operators and values.
     struct ScopeSelector {
         /// Requirements that must all hold.
         match_expressions: Vec<ScopeRequirement>,
@@ -41,7 +40,7 @@ slim! {
         values: Vec<String>,
     }
 
-    /// What is used of a quota.
+    /// The status of a ResourceQuota.
     struct ResourceQuotaStatus {
         /// Bounds that are enforced.
         hard: ResourceList,
@@ -54,9 +53,9 @@ slim! {
         spec: LimitRangeSpec,
     }
 
-    /// Limits of a limit range.
+    /// The spec of a LimitRange.
     struct LimitRangeSpec {
-        /// One for each type.
+        /// One item per object type.
         limits: Vec<LimitRangeItem>,
     }
 
@@ -68,11 +67,11 @@ slim! {
         max: ResourceList,
         /// Lower bounds.
         min: ResourceList,
-        /// Limits of a container that states none.
+        /// Default limits for a container that sets none.
         default: ResourceList,
-        /// Requests of a container that states none.
+        /// Default requests for a container that sets none.
         default_request: ResourceList,
-        /// How far a limit may be above the request.
+        /// Maximum ratio of limit to request.
         max_limit_request_ratio: ResourceList,
     }
 
@@ -88,7 +87,7 @@ slim! {
         value: i64,
         /// `PreemptLowerPriority` (also when absent) or `Never`.
         preemption_policy: Option<String>,
-        /// Whether pods that name no class get it.
+        /// Whether this is the default for pods that name no class.
         global_default: bool,
     }
 
@@ -97,19 +96,17 @@ slim! {
         metadata: Meta,
         /// The handler of the container runtime that runs its pods.
         handler: String,
-        /// What running a pod costs.
         overhead: RuntimeOverhead,
-        /// Nodes that support it.
         scheduling: RuntimeScheduling,
     }
 
-    /// What running a pod costs.
+    /// The resource overhead of a RuntimeClass.
     struct RuntimeOverhead {
         /// Added to the requests of each pod.
         pod_fixed: ResourceList,
     }
 
-    /// Nodes that support a runtime class.
+    /// Constraints that keep pods on nodes that support a RuntimeClass.
     struct RuntimeScheduling {
         /// Merged into the pod's node selector.
         node_selector: StringMap,
@@ -117,27 +114,25 @@ slim! {
         tolerations: Vec<Toleration>,
     }
 
-    /// A policy in CEL on what may be written.
+    /// An admission policy written in CEL.
     struct ValidatingAdmissionPolicy {
         metadata: Meta,
-        /// What it is about.
         spec: ValidatingAdmissionPolicySpec,
     }
 
-    /// What a policy is about.
+    /// The spec of a ValidatingAdmissionPolicy.
     struct ValidatingAdmissionPolicySpec {
-        /// Requests that it is evaluated for.
+        /// The requests that the policy applies to.
         match_constraints: MatchResources,
-        /// Whether a request fails where it cannot be evaluated: `Fail` (also when absent) or
-        /// `Ignore`.
+        /// How evaluation errors are handled: `Fail` (also when absent) or `Ignore`.
         failure_policy: Option<String>,
     }
 
-    /// Requests that a policy or its binding is about.
+    /// Selects the requests that a policy or a binding applies to.
     struct MatchResources {
-        /// What it is evaluated for.
+        /// Operations and resources to match.
         resource_rules: Vec<WebhookRule>,
-        /// What it is not evaluated for, though a rule names it.
+        /// Operations and resources to exclude. These take precedence over `resource_rules`.
         exclude_resource_rules: Vec<WebhookRule>,
         namespace_selector: Option<LabelSelector>,
         object_selector: Option<LabelSelector>,
@@ -145,14 +140,13 @@ slim! {
         match_policy: Option<String>,
     }
 
-    /// Puts a policy into force.
+    /// A binding that activates a ValidatingAdmissionPolicy.
     struct ValidatingAdmissionPolicyBinding {
         metadata: Meta,
-        /// What is put into force.
         spec: ValidatingAdmissionPolicyBindingSpec,
     }
 
-    /// What a binding puts into force.
+    /// The spec of a ValidatingAdmissionPolicyBinding.
     struct ValidatingAdmissionPolicyBindingSpec {
         policy_name: String,
         /// `Deny`, `Warn`, `Audit`.

@@ -1,4 +1,4 @@
-//! Devices that are claimed.
+//! Dynamic resource allocation (DRA): ResourceClaims and DeviceClasses.
 
 use super::slim::slim;
 use super::{Meta, NodeSelector};
@@ -7,18 +7,16 @@ slim! {
     /// A dynamic resource claim.
     struct ResourceClaim {
         metadata: Meta,
-        /// What is wanted.
         spec: ResourceClaimSpec,
-        /// What is there.
         status: ResourceClaimStatus,
     }
 
-    /// What is wanted of a dynamic resource claim.
+    /// The spec of a ResourceClaim.
     struct ResourceClaimSpec {
         devices: DeviceClaim,
     }
 
-    /// Devices wanted.
+    /// The devices that a claim requests.
     struct DeviceClaim {
         requests: Vec<DeviceRequest>,
     }
@@ -27,9 +25,9 @@ slim! {
     struct DeviceRequest {
         name: String,
         exactly: Option<DeviceSubRequest>,
-        /// The first of these that there is.
+        /// Alternatives in order of preference. The first one that is available is used.
         first_available: Vec<DeviceSubRequest>,
-        /// Class, in versions before `v1beta2`.
+        /// The device class, in API versions before `v1beta2`.
         device_class_name: String,
     }
 
@@ -40,21 +38,20 @@ slim! {
         device_class_name: String,
     }
 
-    /// State of a dynamic resource claim.
+    /// The status of a ResourceClaim.
     struct ResourceClaimStatus {
-        /// Devices given to it.
         allocation: Option<AllocationResult>,
-        /// Who holds it.
+        /// The consumers that currently use the claim.
         reserved_for: Vec<ClaimConsumer>,
     }
 
-    /// Devices given to a claim.
+    /// The devices allocated to a claim.
     struct AllocationResult {
         /// Nodes on which they can be used; absent means all.
         node_selector: Option<NodeSelector>,
     }
 
-    /// A holder of a dynamic resource claim.
+    /// A consumer of a ResourceClaim.
     struct ClaimConsumer {
         /// Resource, such as `pods`.
         resource: String,
@@ -64,13 +61,12 @@ slim! {
     /// A class of devices.
     struct DeviceClass {
         metadata: Meta,
-        /// What it stands for.
         spec: DeviceClassSpec,
     }
 
-    /// What a class of devices stands for.
+    /// The spec of a DeviceClass.
     struct DeviceClassSpec {
-        /// The extended resource by which pods may ask for its devices.
+        /// The extended resource name by which pods can request devices of this class.
         extended_resource_name: Option<String>,
     }
 }

@@ -7,17 +7,16 @@ slim! {
     /// A lease.
     struct Lease {
         metadata: Meta,
-        /// Record of the election.
         spec: LeaseSpec,
     }
 
-    /// Record of an election.
+    /// The state of a leader election.
     struct LeaseSpec {
-        /// Who holds it; empty means released.
+        /// The current holder; empty if the Lease was released.
         holder_identity: String,
-        /// Seconds that a standby waits after the last renewal it saw.
+        /// Seconds that a candidate waits after the last renewal it saw.
         lease_duration_seconds: i64,
-        /// How often it moved.
+        /// Number of times that the holder has changed.
         lease_transitions: i64,
         /// Last renewal.
         renew_time: Time,

@@ -1,4 +1,4 @@
-//! By which versions an object was written, as its `managedFields` tell
+//! Extracts the few facts that the rules need from `metadata.managedFields`
 //! (`k8s.io/apimachinery/pkg/apis/meta/v1/types.go`).
 
 use std::fmt;
@@ -10,12 +10,14 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use super::Time;
 use super::slim::{is_zero, nullable};
 
-/// The versions of autoscalers that no supported server has.
+/// HorizontalPodAutoscaler API versions that no supported Kubernetes version serves.
 pub(super) const REMOVED: [&str; 2] = ["autoscaling/v2beta1", "autoscaling/v2beta2"];
 
-/// What is kept of `managedFields`: the removed version in which somebody writes the object, and who
-/// cordoned a node. Whoever wrote it in another version since then, still owns by the old one what did
-/// not change.
+/// A summary of `managedFields`: the removed API version that a field manager still writes the
+/// object with, and the manager that cordoned a node.
+///
+/// A manager that has moved to a newer version keeps its old entry for the fields that did not
+/// change. Such an entry is ignored.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ManagedFields(Option<Box<Kept>>);
 
@@ -25,29 +27,28 @@ struct Kept {
     cordon: Option<Cordon>,
 }
 
-/// Who set `spec.unschedulable`, and when.
+/// The field manager that set `spec.unschedulable`, and when it did.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Cordon {
-    /// The name under which it writes, such as `kubectl`.
+    /// Name of the field manager, such as `kubectl`.
     pub manager: CompactString,
-    /// When.
     pub time: Time,
 }
 
 impl ManagedFields {
-    /// The version.
+    /// Returns the removed API version that a manager still uses, if any.
     pub fn removed(&self) -> Option<&'static str> {
         REMOVED.get(usize::from(self.0.as_ref()?.removed?)).copied()
     }
 
-    /// The cordon.
+    /// Returns who cordoned the node and when, if that is recorded.
     pub fn cordon(&self) -> Option<&Cordon> {
         self.0.as_ref()?.cordon.as_ref()
     }
 }
 
-/// Its texts are short, and most pods of a large cluster have some of them: they take no memory of
-/// their own.
+/// One `managedFields` entry. Most pods of a large cluster have several, so the short strings are
+/// stored inline to avoid allocations.
 #[derive(Default, Deserialize, Serialize)]
 #[serde(rename_all = "camelCase", default)]
 struct Entry {
@@ -61,7 +62,7 @@ struct Entry {
     fields: Fields,
 }
 
-/// Of the fields written only whether a cordon is among them.
+/// An entry's `fieldsV1`, reduced to whether it includes `spec.unschedulable`.
 #[derive(Default, PartialEq, Deserialize, Serialize)]
 #[serde(default)]
 struct Fields {
@@ -79,7 +80,7 @@ struct SpecFields {
 #[derive(PartialEq, Deserialize, Serialize)]
 struct Nothing {}
 
-/// The entries about autoscalers and cordons.
+/// The entries that use an `autoscaling` API version or own `spec.unschedulable`.
 #[derive(Default)]
 struct Entries(Vec<Entry>);
 

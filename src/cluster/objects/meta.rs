@@ -1,4 +1,4 @@
-//! What every object has.
+//! Object metadata, owner references and timestamps.
 
 use jiff::Timestamp;
 use serde::de::{IgnoredAny, MapAccess, Visitor};
@@ -10,23 +10,23 @@ use super::StringMap;
 use super::managed::{ManagedFields, REMOVED};
 use super::slim::{is_zero, map_only, nullable};
 
-/// The manifest that an object was made from. Of it only the version of an autoscaler is kept, or
-/// [`SETS_REPLICAS`].
+/// The annotation in which `kubectl apply` stores the manifest. Its value is reduced to a removed
+/// autoscaler API version or to [`SETS_REPLICAS`], if it contains either.
 pub const APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
-/// In a manifest that names the number of replicas.
+/// The substring that shows that an applied manifest sets `replicas`.
 pub const SETS_REPLICAS: &str = "\"replicas\":";
 
-/// On what the cluster version operator of OpenShift takes from its release image
-/// (openshift/cluster-version-operator: `docs/dev/operators.md`): it sets back what is changed by
-/// hand.
+/// The annotation on objects that OpenShift's cluster version operator applies from its release
+/// image. The operator reverts manual changes to them (openshift/cluster-version-operator:
+/// `docs/dev/operators.md`).
 pub const RELEASE: &str = "include.release.openshift.io/self-managed-high-availability";
 
 /// Finding codes that the owners of a workload or a namespace accept, separated by commas.
 pub const ACCEPT: &str = "gpustack-ha/accept";
 
-/// Annotations that a rule reads. Others are dropped: some hold whole manifests, with whatever
-/// these hold.
+/// Annotations that the rules read. All others are dropped, because some contain whole manifests,
+/// including any sensitive values.
 const ANNOTATIONS: &[&str] = &[
     "argocd.argoproj.io/tracking-id",
     "batch.kubernetes.io/job-index-failure-count",
@@ -99,7 +99,7 @@ fn annotations<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Shared<Stri
         }
     }
 
-    /// The name of an annotation that a rule reads.
+    /// An annotation key; `None` if no rule reads it.
     struct Name(Option<&'static str>);
 
     impl<'de> Deserialize<'de> for Name {
@@ -125,7 +125,8 @@ fn annotations<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Shared<Stri
 
 map_only!(OwnerReference, ObjectMeta);
 
-/// The version in which owners are served since 1.16, which removed older ones of the same kinds.
+/// Deserializes an owner's `apiVersion`, and maps the versions that Kubernetes 1.16 removed to
+/// `apps/v1`.
 fn served<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Error> {
     let version: String = nullable(deserializer)?;
     Ok(match version.as_str() {
@@ -154,21 +155,21 @@ pub struct OwnerReference {
 }
 
 impl OwnerReference {
-    /// The API group, empty for the core group.
+    /// Returns the API group, which is empty for the core group.
     pub fn group(&self) -> &str {
         self.api_version.split_once('/').map_or("", |(group, _)| group)
     }
 }
 
-/// A point in time to the microsecond, as Kubernetes writes it. One that is absent or does not
-/// parse is none, as no rule can then use it.
+/// A Kubernetes timestamp with microsecond precision. A missing or unparsable value is treated as
+/// unset, because no rule could use it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Time(i64);
 
 impl Time {
     const NONE: Self = Self(i64::MIN);
 
-    /// The time, if there is one.
+    /// Returns the timestamp, or `None` if it is unset.
     pub fn get(self) -> Option<Timestamp> {
         match self {
             Self::NONE => None,
@@ -216,7 +217,7 @@ impl<'de> Deserialize<'de> for Time {
                     .map_or(Time::NONE, Time::from))
             }
 
-            /// Seconds, as only protobuf gives them.
+            /// Reads Unix seconds, which only the protobuf decoder produces.
             fn visit_i64<E: serde::de::Error>(self, seconds: i64) -> Result<Time, E> {
                 Ok(Timestamp::from_second(seconds).map_or(Time::NONE, Time::from))
             }
@@ -232,7 +233,7 @@ impl Serialize for Time {
     }
 }
 
-/// Object metadata as it is written.
+/// Object metadata in its serialized form.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Deserialize, Serialize)]
 #[serde(rename_all = "camelCase", default, remote = "Self")]
 pub struct ObjectMeta {
@@ -246,36 +247,35 @@ pub struct ObjectMeta {
     pub uid: String,
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub labels: Shared<StringMap>,
-    /// Annotations, those that a rule reads.
+    /// Only the annotations that the rules read.
     #[serde(deserialize_with = "annotations", skip_serializing_if = "is_zero")]
     pub annotations: Shared<StringMap>,
-    /// Counts the changes of the spec.
+    /// Incremented on each change of the spec.
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub generation: i64,
-    /// When it was created.
     #[serde(skip_serializing_if = "is_zero")]
     pub creation_timestamp: Time,
-    /// Set while the object is terminating: when its grace period ends.
+    /// The end of the grace period; set only while the object is terminating.
     #[serde(skip_serializing_if = "is_zero")]
     pub deletion_timestamp: Time,
-    /// What must be removed before a deleted object goes.
+    /// Finalizers, which keep a deleted object until they are removed.
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub finalizers: Shared<Vec<String>>,
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub owner_references: Shared<Vec<OwnerReference>>,
-    /// By which version it is written.
     #[serde(skip_serializing_if = "is_zero")]
     pub managed_fields: ManagedFields,
 }
 
-/// Object metadata. All but the names is alike in the pods of a workload, and held once.
+/// Object metadata in memory. The pods of a workload differ only in name, so they share one copy of
+/// the other fields.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Deserialize, Serialize)]
 #[serde(from = "ObjectMeta", into = "ObjectMeta")]
 pub struct Meta {
     pub name: String,
     /// Namespace; empty for cluster-scoped objects.
     pub namespace: Shared<String>,
-    /// The others, without names.
+    /// The remaining fields, with an empty name and namespace.
     others: Shared<ObjectMeta>,
 }
 
@@ -313,12 +313,13 @@ impl std::ops::DerefMut for Meta {
 }
 
 impl Meta {
-    /// The managing controller, if any (`k8s.io/apimachinery/pkg/apis/meta/v1/controller_ref.go`).
+    /// Returns the managing controller, if any
+    /// (`k8s.io/apimachinery/pkg/apis/meta/v1/controller_ref.go`).
     pub fn controller(&self) -> Option<&OwnerReference> {
         self.owner_references.iter().find(|owner| owner.controller)
     }
 
-    /// Whether deletion was asked for.
+    /// Returns whether the object has a deletion timestamp.
     pub fn terminating(&self) -> bool {
         self.deletion_timestamp != Time::NONE
     }

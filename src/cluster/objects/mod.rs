@@ -1,8 +1,11 @@
-//! Kubernetes objects, slim: only the fields that a rule reads.
+//! Kubernetes object types, reduced to the fields that the rules read.
 //!
-//! Every field follows the JSON encoding of the Kubernetes API. A missing field and a `null` both
-//! give the zero value, as they do in the API server's own decoder; an unknown field is ignored.
-//! Written again, an object has the fields that are not zero, and reads back as the same.
+//! Every field follows the JSON encoding of the Kubernetes API. As in the API server's decoder, a
+//! missing field and `null` both give the zero value, and unknown fields are ignored. Serialization
+//! omits zero values and round-trips.
+//!
+//! Most types are declared with the `slim!` macro in `slim.rs`. Values that many objects have in
+//! common, such as the spec of a workload's pods, are interned through `Shared` to save memory.
 
 mod affinity;
 mod budgets;
@@ -79,14 +82,16 @@ pooled!(
     SharedStatus,
 );
 
-/// Labels, annotations, node selectors: names to values.
+/// A string-to-string map, for labels, annotations and node selectors.
 pub type StringMap = TextMap<CompactString>;
 
-/// An object, or a part of one, from a value of its shape. It goes by way of text, because serde
-/// generates the code of each type anew for each format.
+/// Converts a serializable value into an object, or a part of one.
+///
+/// The conversion goes through JSON text, because serde would generate the code for every type
+/// again for another deserializer.
 ///
 /// # Errors
-/// A field of a wrong type.
+/// Fails if a field has the wrong type.
 pub fn from_json<T: serde::de::DeserializeOwned>(
     value: &impl serde::Serialize,
 ) -> serde_json::Result<T> {

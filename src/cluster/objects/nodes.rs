@@ -1,4 +1,5 @@
-//! Nodes and namespaces.
+//! Nodes, namespaces, and the custom resources that describe a node: k0s etcd members, Karpenter
+//! NodeClaims and Cluster API Machines.
 
 use crate::cluster::shared::Shared;
 
@@ -9,15 +10,13 @@ slim! {
     /// A node.
     struct Node {
         metadata: Meta,
-        /// What is wanted of it.
         spec: NodeSpec,
-        /// What it reports.
         status: NodeStatus,
     }
 
-    /// What is wanted of a node.
+    /// The spec of a node.
     struct NodeSpec {
-        /// Cordoned.
+        /// Whether the node is cordoned.
         unschedulable: bool,
         taints: Shared<Vec<Taint>>,
     }
@@ -29,36 +28,34 @@ slim! {
         value: String,
         /// `NoSchedule`, `PreferNoSchedule` or `NoExecute`.
         effect: String,
-        /// Since when, where the node controller set it.
+        /// When the taint was added, if the node controller set it.
         time_added: Time,
     }
 
-    /// What a node reports.
+    /// The status of a node.
     struct NodeStatus {
-        /// What pods may request in sum.
+        /// Total resources that pods can request.
         allocatable: Shared<ResourceList>,
-        /// Conditions, `Ready` among them.
+        /// Conditions, including `Ready`.
         conditions: Shared<Vec<Condition>>,
         addresses: Shared<Vec<NodeAddress>>,
-        /// What its container runtime can do.
         features: NodeFeatures,
-        /// By which handlers its container runtime can run pods; empty where it does not say.
+        /// Handlers that the container runtime supports; empty if it does not report them.
         runtime_handlers: Shared<Vec<NodeRuntimeHandler>>,
-        /// What its kubelet says of itself.
         node_info: NodeSystemInfo,
-        /// Images that it has: the largest, 50 by default.
+        /// The largest images on the node, 50 by default.
         images: Shared<Vec<ContainerImage>>,
-        /// Features of its kubelet that pods may need.
+        /// Kubelet features that pods may require.
         declared_features: Shared<Vec<String>>,
     }
 
-    /// What a container runtime can do.
+    /// Features of a node's container runtime.
     struct NodeFeatures {
-        /// Whether it keeps to `supplementalGroupsPolicy`.
+        /// Whether the runtime supports `supplementalGroupsPolicy`.
         supplemental_groups_policy: bool,
     }
 
-    /// A way of a container runtime to run pods.
+    /// A handler of the container runtime, which a RuntimeClass can name.
     struct NodeRuntimeHandler {
         /// Name; empty for the default one.
         name: String,
@@ -70,14 +67,14 @@ slim! {
         names: Shared<Vec<String>>,
     }
 
-    /// What a kubelet says of itself.
+    /// System information that the kubelet reports.
     struct NodeSystemInfo {
-        /// Name and version of what runs its containers; empty where no kubelet reports.
+        /// Name and version of the container runtime; empty if no kubelet reports it.
         container_runtime_version: Shared<String>,
         kubelet_version: Shared<String>,
         /// Name and version of its operating system.
         os_image: Shared<String>,
-        /// Changes with each start of the machine.
+        /// Changes on every boot.
         boot_id as "bootID": String,
     }
 
@@ -88,66 +85,61 @@ slim! {
         address: String,
     }
 
-    /// A member of etcd, as k0s keeps it (`k0sproject/k0s`, `pkg/apis/etcd/v1beta1/types.go`).
+    /// A k0s EtcdMember (`k0sproject/k0s`, `pkg/apis/etcd/v1beta1/types.go`).
     struct EtcdMember {
         metadata: Meta,
-        /// What is known of it.
         status: EtcdMemberStatus,
     }
 
-    /// What is known of a member of etcd.
+    /// The status of an EtcdMember.
     struct EtcdMemberStatus {
-        /// By which address the others reach it.
+        /// The address at which the other members reach this one.
         peer_address: String,
-        /// `Joined` among them.
+        /// Conditions, including `Joined`.
         conditions: Vec<Condition>,
     }
 
-    /// What Karpenter knows of a node (`kubernetes-sigs/karpenter`, `pkg/apis/v1/nodeclaim.go`).
+    /// A Karpenter NodeClaim (`kubernetes-sigs/karpenter`, `pkg/apis/v1/nodeclaim.go`).
     struct NodeClaim {
         metadata: Meta,
-        /// What is wanted of the node.
         spec: NodeClaimSpec,
-        /// Which node it is.
         status: NodeClaimStatus,
     }
 
-    /// What is wanted of a node of Karpenter's.
+    /// The spec of a NodeClaim.
     struct NodeClaimSpec {
-        /// For how long its pods may stay once it is deleted, such as `1h`.
+        /// How long pods may stay on the node after the claim is deleted, such as `1h`.
         termination_grace_period: String,
     }
 
-    /// Which node a NodeClaim is.
+    /// The status of a NodeClaim.
     struct NodeClaimStatus {
         node_name: String,
     }
 
-    /// A machine of Cluster API (`kubernetes-sigs/cluster-api`, `api/core/v1beta2/machine_types.go`).
+    /// A Cluster API Machine (`kubernetes-sigs/cluster-api`, `api/core/v1beta2/machine_types.go`).
     struct Machine {
         metadata: Meta,
-        /// What is wanted of it.
         spec: MachineSpec,
     }
 
-    /// What is wanted of a machine.
+    /// The spec of a Machine.
     struct MachineSpec {
-        /// For how long its node is drained at most, such as `10m`, up to v1beta1.
+        /// Time limit for the drain, such as `10m`. Used up to v1beta1.
         node_drain_timeout: String,
-        /// How it is deleted, from v1beta2 on.
+        /// Replaces `node_drain_timeout` from v1beta2 on.
         deletion: MachineDeletion,
     }
 
-    /// How a machine is deleted.
+    /// Deletion settings of a Machine.
     struct MachineDeletion {
-        /// For how many seconds its node is drained at most.
+        /// Time limit for the drain.
         node_drain_timeout_seconds: i64,
     }
 
     /// A namespace.
     struct Namespace {
         metadata: Meta,
-        /// State.
         status: NamespaceStatus,
     }
 
@@ -159,15 +151,15 @@ slim! {
 }
 
 impl Node {
-    /// Whether its kubelet answers. One that says that it is not Ready does: the node controller
-    /// writes `Unknown` for one that is silent
+    /// Returns whether the kubelet is reachable, even if it reports that the node is not Ready. The
+    /// node controller sets the condition to `Unknown` when the kubelet stops reporting
     /// (`pkg/controller/nodelifecycle/node_lifecycle_controller.go`, monitorNodeHealth).
     pub fn answers(&self) -> bool {
         let mut conditions = self.status.conditions.iter();
         conditions.any(|condition| condition.kind == "Ready" && condition.status != "Unknown")
     }
 
-    /// The Ready condition is True.
+    /// Returns whether the Ready condition is `True`.
     pub fn ready(&self) -> bool {
         self.status
             .conditions

@@ -1,4 +1,4 @@
-//! What a pod asks for.
+//! The pod spec and its containers.
 
 use serde::{Deserialize, Deserializer, Serialize};
 
@@ -11,33 +11,31 @@ use super::{
 };
 
 slim! {
-    /// What a pod asks for; also the `spec` of a pod template.
+    /// The spec of a pod or a pod template.
     struct PodSpec {
-        /// The node that a template names, past the scheduler.
+        /// The node that a template is pinned to, bypassing the scheduler.
         node_name: Option<String>,
-        /// Whether it lives in the node's network namespace.
+        /// Whether the pod uses the node's network namespace.
         host_network: bool,
-        /// Whether it sees the node's processes.
+        /// Whether the pod uses the node's PID namespace.
         host_pid as "hostPID": bool,
-        /// Whether it shares the node's interprocess communication.
+        /// Whether the pod uses the node's IPC namespace.
         host_ipc as "hostIPC": bool,
-        /// What all its containers may do.
+        /// Pod-level security settings, which apply to all containers.
         security_context: Shared<SecurityContext>,
         /// Labels its node must have.
         node_selector: Shared<StringMap>,
         /// Operating system of its containers.
         os: Option<PodOs>,
-        /// Affinity rules.
         affinity: Shared<Affinity>,
-        /// Taints it tolerates.
         tolerations: Shared<Vec<Toleration>>,
         topology_spread_constraints: Shared<Vec<TopologySpreadConstraint>>,
         containers: Shared<Vec<Container>>,
-        /// Init containers, restartable ones (sidecars) among them.
+        /// Init containers, including restartable ones (sidecars).
         init_containers: Shared<Vec<Container>>,
-        /// Volumes, those of a kind that a rule reads.
+        /// Only the volumes of a type that the rules read.
         volumes: Volumes,
-        /// What the runtime class adds to its requests.
+        /// Resources that the RuntimeClass adds to the pod's requests.
         overhead: Shared<ResourceList>,
         /// Pod-level resources (`spec.resources`), which replace the sum of the containers' where
         /// set.
@@ -53,17 +51,17 @@ slim! {
         scheduler_name: Option<String>,
         /// The group of pods that the scheduler places together.
         scheduling_group: Option<PodSchedulingGroup>,
-        /// The same, as 1.35 writes it.
+        /// The Kubernetes 1.35 form of `scheduling_group`.
         workload_ref: Option<WorkloadReference>,
-        /// Conditions that somebody has to set before it is Ready.
+        /// Extra conditions that must be true before the pod is Ready.
         readiness_gates: Shared<Vec<ReadinessGate>>,
-        /// Gates that keep the scheduler from looking at it.
+        /// Gates that must be removed before the scheduler considers the pod.
         scheduling_gates: Shared<Vec<SchedulingGate>>,
         service_account_name: Option<String>,
         runtime_class_name: Option<String>,
-        /// Seconds it may take to end; absent means 30.
+        /// Seconds allowed for graceful termination; absent means 30.
         termination_grace_period_seconds: Option<i64>,
-        /// Seconds it may run; quotas call a pod with such a bound `Terminating`.
+        /// Maximum run time. A pod that sets it falls into the `Terminating` quota scope.
         active_deadline_seconds: Option<i64>,
         /// `Always` (also when absent), `OnFailure` or `Never`.
         restart_policy: Option<String>,
@@ -85,12 +83,12 @@ slim! {
         name: String,
     }
 
-    /// A condition that somebody has to set before a pod is Ready.
+    /// An extra condition that must be true before a pod is Ready.
     struct ReadinessGate {
         condition_type: String,
     }
 
-    /// A gate in front of the scheduler.
+    /// A gate that blocks scheduling until it is removed.
     struct SchedulingGate {
         name: String,
     }
@@ -99,9 +97,9 @@ slim! {
     struct PodResourceClaim {
         /// Name within the pod.
         name: String,
-        /// The claim, if it has a name of its own.
+        /// Name of an existing ResourceClaim.
         resource_claim_name: Option<String>,
-        /// The template from which a claim is made for each pod.
+        /// Name of a template from which a ResourceClaim is created for each pod.
         resource_claim_template_name: Option<String>,
     }
 
@@ -109,13 +107,11 @@ slim! {
     struct Container {
         name: String,
         image: Shared<String>,
-        /// `Never` where the node must have the image already.
+        /// `Never` means that the image must already be on the node.
         image_pull_policy: PullPolicy,
-        /// What it may do.
         security_context: Shared<SecurityContext>,
         /// Command line, replacing the image's entrypoint.
         command: Shared<Vec<String>>,
-        /// Arguments.
         args: Shared<Vec<String>>,
         /// Declared ports.
         ports: Shared<Vec<ContainerPort>>,
@@ -123,7 +119,6 @@ slim! {
         resources: Shared<ResourceRequirements>,
         /// `Always` on an init container makes it a sidecar.
         restart_policy: Option<String>,
-        /// What an exit of it does.
         restart_policy_rules: Shared<Vec<RestartRule>>,
         liveness_probe: Shared<Option<Probe>>,
         readiness_probe: Shared<Option<Probe>>,
@@ -131,7 +126,7 @@ slim! {
         volume_mounts: VolumeMounts,
     }
 
-    /// What an exit of a container does.
+    /// A rule for what happens when a container exits.
     struct RestartRule {
         /// `Restart` or `RestartAllContainers`.
         action: String,
@@ -173,19 +168,18 @@ slim! {
         failure_threshold: i64,
     }
 
-    /// Where a probe connects to.
+    /// The host and port that a probe connects to.
     struct ProbeTarget {
         /// Host; empty means the pod's address.
         host: String,
         port: Option<PortRef>,
     }
 
-    /// What a pod, or a container of it, may do; the fields of both.
+    /// A security context. It has the fields of both the pod-level and the container-level type.
     struct SecurityContext {
-        /// Like a process of the node itself.
         privileged: bool,
         capabilities: Capabilities,
-        /// Whether a process may gain more than its parent has.
+        /// Whether a process may gain more privileges than its parent.
         allow_privilege_escalation: Option<bool>,
         /// Whether the kubelet refuses to run it as root.
         run_as_non_root: Option<bool>,
@@ -200,15 +194,12 @@ slim! {
         supplemental_groups_policy: Option<String>,
         /// Kernel parameters.
         sysctls: Vec<Sysctl>,
-        /// On Windows.
         windows_options: WindowsOptions,
     }
 
-    /// Capabilities beside those that the runtime gives.
+    /// Changes to the runtime's default set of Linux capabilities.
     struct Capabilities {
-        /// Given.
         add: Vec<String>,
-        /// Taken.
         drop: Vec<String>,
     }
 
@@ -230,18 +221,17 @@ slim! {
         name: String,
     }
 
-    /// What a Windows container may do.
+    /// Security settings for Windows containers.
     struct WindowsOptions {
-        /// Like a process of the node itself.
+        /// Whether the container runs as a HostProcess container, with full access to the node.
         host_process: bool,
     }
 }
 
-/// Whether an image may be pulled. The other policies are dropped: no rule reads them.
+/// An image pull policy, reduced to whether it is `Never`. No rule reads the other values.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 #[serde(into = "Option<&'static str>")]
 pub struct PullPolicy {
-    /// It may not.
     pub never: bool,
 }
 
@@ -251,7 +241,6 @@ impl From<PullPolicy> for Option<&'static str> {
     }
 }
 
-/// How that is written.
 const NEVER: &str = "Never";
 
 impl<'de> Deserialize<'de> for PullPolicy {
@@ -261,7 +250,7 @@ impl<'de> Deserialize<'de> for PullPolicy {
 }
 
 impl Container {
-    /// Whether an init container runs as long as the pod does (a sidecar).
+    /// Returns whether this init container is a sidecar, which runs as long as the pod does.
     pub fn restartable(&self) -> bool {
         self.restart_policy.as_deref() == Some("Always")
     }

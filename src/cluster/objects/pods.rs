@@ -1,4 +1,4 @@
-//! Pods, as they are held: what many have in common is held once.
+//! Pods. Data that many pods have in common is stored once and shared.
 
 use compact_str::CompactString;
 use serde::de::{SeqAccess, Visitor};
@@ -11,16 +11,14 @@ use super::start_times::{StartTimes, TimedConditions, TimedContainers};
 use super::{Meta, ObjectMeta, PodSpec, ResourceList, ResourceRequirements, Time};
 
 slim! {
-    /// A pod as it is written.
+    /// A pod in its serialized form.
     struct WrittenPod {
         metadata: ObjectMeta,
-        /// What it asks for, and its node.
         spec: BoundSpec,
-        /// What became of it.
         status: WrittenStatus,
     }
 
-    /// A pod's status as it is written.
+    /// A pod's status in its serialized form.
     struct WrittenStatus {
         phase: Shared<String>,
         conditions: TimedConditions,
@@ -42,10 +40,10 @@ slim! {
         container_statuses: Shared<Vec<ContainerStatus>>,
         /// State of the init containers.
         init_container_statuses: Shared<Vec<ContainerStatus>>,
-        /// Node the preemptor waits for.
+        /// The node on which the pod waits for preempted pods to terminate.
         nominated_node_name: Shared<String>,
-        /// Pod-level requests and limits that the runtime applies, while they may differ from the
-        /// spec's by a resize in place.
+        /// Pod-level requests and limits that the runtime applies. They can differ from the spec
+        /// during an in-place resize.
         resources: Option<ResourceRequirements>,
         /// Pod-level requests that the kubelet admitted.
         allocated_resources: Shared<ResourceList>,
@@ -54,26 +52,23 @@ slim! {
     /// State of a container.
     struct ContainerStatus {
         name: String,
-        /// Passing its readiness probe.
+        /// Whether the container passes its readiness probe.
         ready: bool,
-        /// How often it was started again.
         restart_count: i64,
-        /// Present state.
         state: ContainerState,
-        /// Requests and limits that the runtime applies, while they may differ from the spec's by a
-        /// resize in place.
+        /// Requests and limits that the runtime applies. They can differ from the spec during an
+        /// in-place resize.
         resources: Option<ResourceRequirements>,
         /// Requests that the kubelet admitted.
         allocated_resources: Shared<ResourceList>,
     }
 
-    /// Present state of a container; only waiting carries a reason that a rule reads.
+    /// The current state of a container. The rules read only the `waiting` state.
     struct ContainerState {
-        /// Why it is not running.
         waiting: Option<ContainerWaiting>,
     }
 
-    /// Why a container is not running.
+    /// The reason why a container is not running.
     struct ContainerWaiting {
         /// Such as `CrashLoopBackOff`, `ImagePullBackOff`.
         reason: String,
@@ -92,7 +87,7 @@ slim! {
 }
 
 impl Pod {
-    /// Whether a condition has the given status.
+    /// Returns whether the condition of type `kind` is `True`.
     fn condition(&self, kind: &str) -> bool {
         self.status
             .conditions
@@ -100,12 +95,14 @@ impl Pod {
             .any(|condition| condition.kind == kind && condition.status == "True")
     }
 
-    /// The Ready condition is True (`k8s.io/kubernetes/pkg/api/v1/pod/util.go`, IsPodReady).
+    /// Returns whether the Ready condition is `True` (`k8s.io/kubernetes/pkg/api/v1/pod/util.go`,
+    /// IsPodReady).
     pub fn ready(&self) -> bool {
         self.condition("Ready")
     }
 
-    /// Whether it has a node, and its containers are about to start there for the first time.
+    /// Returns whether the pod is scheduled and its containers are about to start for the first
+    /// time.
     pub fn starting(&self) -> bool {
         let fresh = |status: &ContainerStatus| {
             let reason =
@@ -119,13 +116,15 @@ impl Pod {
             && self.status.container_statuses.iter().all(fresh)
     }
 
-    /// `Succeeded` or `Failed`.
+    /// Returns whether the phase is `Succeeded` or `Failed`.
     pub fn finished(&self) -> bool {
         matches!(self.status.phase.as_str(), "Succeeded" | "Failed")
     }
 
-    /// Static pods are mirrored by the kubelet; the annotation tells. Where a file lacks that, their
-    /// owner does, or kubeadm's labels and names (`cmd/kubeadm/app/util/staticpod/utils.go`).
+    /// Returns whether this is the kubelet's mirror of a static pod.
+    ///
+    /// The mirror annotation decides. Files may lack it, so a Node as the owner also counts, as do
+    /// kubeadm's labels and naming scheme (`cmd/kubeadm/app/util/staticpod/utils.go`).
     pub fn mirror(&self) -> bool {
         let labels = &self.metadata.labels;
         let manifest = || {
@@ -140,12 +139,12 @@ impl Pod {
             }
     }
 
-    /// The node it is bound to.
+    /// Returns the node that the pod is bound to.
     pub fn node(&self) -> Option<&str> {
         Some(self.node_name.as_str()).filter(|name| !name.is_empty())
     }
 
-    /// `namespace/name`.
+    /// Returns the namespace and the name.
     pub fn key(&self) -> (&str, &str) {
         (&self.metadata.namespace, &self.metadata.name)
     }
@@ -154,24 +153,22 @@ impl Pod {
 /// A pod.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Pod {
-    /// Metadata, without what no rule reads of a pod: its UID and when it was created.
+    /// Metadata without the UID and the creation time, which no rule reads for a pod.
     pub metadata: Meta,
-    /// Node it is bound to; empty for none.
+    /// The node that the pod is bound to; empty if it is unscheduled.
     pub node_name: Shared<String>,
-    /// What it asks for. The node is not part of it: many pods ask for the same.
+    /// The spec without `nodeName`, so that pods on different nodes can share it.
     pub spec: Shared<PodSpec>,
-    /// What became of it.
     pub status: PodStatus,
 }
 
-/// What became of a pod. All but its address and its start is alike in many pods, and held once.
+/// The status of a pod. Everything but the IP address and the start times is shared between pods.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct PodStatus {
-    /// Address of the pod.
     pub pod_ip: CompactString,
-    /// When the kubelet took it up.
+    /// When the kubelet accepted the pod.
     pub start_time: Time,
-    /// When it passed each stage of its start.
+    /// When the pod passed each stage of its startup.
     pub times: StartTimes,
     others: Shared<SharedStatus>,
 }
@@ -249,8 +246,8 @@ impl std::ops::DerefMut for PodStatus {
 }
 
 impl Pod {
-    /// What a pod on a node asks for. That of one without a node is told from all others: by it the
-    /// pod itself is found.
+    /// Interns the spec of a scheduled pod. An unscheduled pod gets its own allocation, because the
+    /// identity of its spec is used to look up the pod.
     pub fn asks(spec: PodSpec, node_name: &str) -> Shared<PodSpec> {
         match node_name.is_empty() {
             true => Shared::alone(spec),
@@ -259,12 +256,11 @@ impl Pod {
     }
 }
 
-/// A pod's `spec`, taken apart: many pods ask for the same, on other nodes.
+/// A pod's `spec`, split into the node name and the rest, which pods on different nodes can share.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct BoundSpec {
-    /// Node it is bound to; empty for none.
+    /// The node that the pod is bound to; empty if it is unscheduled.
     pub node_name: Shared<String>,
-    /// What it asks for.
     pub spec: Shared<PodSpec>,
 }
 
@@ -288,7 +284,7 @@ impl<'de> Deserialize<'de> for BoundSpec {
                 Ok(BoundSpec { spec: Pod::asks(spec, &node_name), node_name: node_name.into() })
             }
 
-            /// From protobuf: the node, and what is asked for.
+            /// Reads the node name and the spec, which the protobuf decoder passes as a sequence.
             fn visit_seq<A: SeqAccess<'de>>(self, mut parts: A) -> Result<BoundSpec, A::Error> {
                 let node_name: Shared<String> = parts.next_element()?.unwrap_or_default();
                 let spec: Shared<PodSpec> = parts.next_element()?.unwrap_or_default();
@@ -303,7 +299,7 @@ impl<'de> Deserialize<'de> for BoundSpec {
     }
 }
 
-/// What a deserializer is asked for where a pod's `spec` is to be taken apart.
+/// The newtype name that tells a deserializer to split the node name from a pod's `spec`.
 pub const BOUND: &str = "BoundSpec";
 
 impl Serialize for BoundSpec {

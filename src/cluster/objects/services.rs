@@ -1,4 +1,4 @@
-//! Services and who answers them.
+//! Services and EndpointSlices.
 
 use super::slim::slim;
 use super::{Meta, PortRef, StringMap};
@@ -7,19 +7,18 @@ slim! {
     /// A Service.
     struct Service {
         metadata: Meta,
-        /// What is wanted.
         spec: ServiceSpec,
     }
 
-    /// What is wanted of a Service.
+    /// The spec of a Service.
     struct ServiceSpec {
-        /// Name outside of the cluster; of an `ExternalName` alone.
+        /// The external DNS name; set only for type `ExternalName`.
         external_name: String,
         /// `ClusterIP` (also when empty), `ExternalName` and so on.
         kind as "type": String,
         /// `None` makes it headless.
         cluster_ip as "clusterIP": String,
-        /// Pods behind it; empty means that somebody else writes its endpoints.
+        /// Selects the backing pods. If empty, the endpoints are managed externally.
         selector: StringMap,
         ports: Vec<ServicePort>,
         /// Whether pods that are not ready are published too.
@@ -47,11 +46,10 @@ slim! {
     /// An endpoint.
     struct Endpoint {
         addresses: Vec<String>,
-        /// State.
         conditions: EndpointConditions,
-        /// Node it is on.
+        /// The node that hosts the endpoint.
         node_name: Option<String>,
-        /// Object behind it.
+        /// The object that backs the endpoint, usually a pod.
         target_ref: Option<TargetRef>,
     }
 

@@ -1,4 +1,4 @@
-//! How slim records are declared, read and written.
+//! The `slim!` macro, which declares the object types, and its serde helpers.
 
 use std::fmt;
 
@@ -13,13 +13,13 @@ pub fn nullable<'de, D: Deserializer<'de>, T: Deserialize<'de> + Default>(
     Ok(Option::<T>::deserialize(deserializer)?.unwrap_or_default())
 }
 
-/// Whether a value is the zero value, which a missing field gives.
+/// Returns whether `value` is the zero value, which is also what a missing field gives.
 pub fn is_zero<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
-/// Asks for a map where serde's derive asks for a struct: a derived struct also accepts a sequence,
-/// as the values of its fields in order, and `spec: []` must not pass for an empty spec.
+/// A deserializer adapter that accepts only maps. A derived struct also accepts a sequence of its
+/// field values, so `spec: []` would otherwise pass as an empty spec.
 pub struct MapOnly<D>(pub D);
 
 impl<'de, D: Deserializer<'de>> Deserializer<'de> for MapOnly<D> {
@@ -53,18 +53,18 @@ macro_rules! map_only {
     )*};
 }
 
-/// A record that `slim!` declares.
+/// A struct declared by `slim!`.
 pub trait Slim {
-    /// The name of its type.
+    /// The type name, for error messages.
     const NAME: &str;
-    /// The keys of its fields, at most 64.
+    /// The serialized field names, at most 64.
     const KEYS: &[&str];
 
-    /// Reads the next value of a map into the field with this place among the keys.
+    /// Reads the next value of `map` into the field at index `place` of `KEYS`.
     fn read<'de, A: MapAccess<'de>>(&mut self, place: usize, map: &mut A) -> Result<(), A::Error>;
 }
 
-/// Fills in a record from a map.
+/// A visitor that fills a struct from a map.
 pub struct Fill<T>(pub T);
 
 impl<'de, T: Slim> Visitor<'de> for Fill<T> {
@@ -83,7 +83,7 @@ impl<'de, T: Slim> Visitor<'de> for Fill<T> {
     }
 }
 
-/// The place of the next key that is among `keys`; the values of others are skipped.
+/// Returns the index in `keys` of the next known key, skipping unknown ones. Fails on a duplicate.
 fn next_field<'de, A: MapAccess<'de>>(
     map: &mut A,
     keys: &'static [&str],
@@ -125,7 +125,7 @@ impl Visitor<'_> for PlaceAmong {
     }
 }
 
-/// Reads a value into a field; `null` leaves it as it is.
+/// Reads the next value of `map` into `field`. A `null` leaves the field unchanged.
 pub fn read<'de, A: MapAccess<'de>, T: Deserialize<'de>>(
     map: &mut A,
     field: &mut T,
@@ -145,7 +145,7 @@ pub fn write<M: SerializeMap, T: Serialize + Default + PartialEq>(
     if is_zero(field) { Ok(()) } else { map.serialize_entry(key, field) }
 }
 
-/// A field's name as the API spells it, made by the compiler.
+/// A field name converted to camelCase at compile time.
 pub struct CamelCase([u8; 64], usize);
 
 impl CamelCase {
@@ -169,10 +169,10 @@ impl CamelCase {
     }
 }
 
-/// Declares slim object types: each field defaults, and accepts `null`. Its key is its name in
-/// camel case, unless `as "key"` says another.
+/// Declares object types whose fields are all optional and accept `null`. A field's key is its name
+/// in camelCase, unless `as "key"` overrides it.
 ///
-/// serde's derive needs two types for each field that accepts `null`, and instantiates them for
+/// serde's derive generates two types for each field that accepts `null` and instantiates them for
 /// each format, which makes the build slow.
 macro_rules! slim {
     ($($(#[$meta:meta])* struct $name:ident { $($(#[$doc:meta])* $field:ident $(as $key:literal)? : $ty:ty,)* })*) => {$(

@@ -1,74 +1,65 @@
-//! Volumes, and what keeps them to nodes.
+//! Persistent storage: claims, volumes, storage classes and CSI objects.
 
 use super::slim::slim;
 use super::{LabelSelector, Meta, NodeSelector, Present, ResourceList, ResourceRequirements};
 
 slim! {
-    /// A claim for storage.
+    /// A PersistentVolumeClaim (PVC).
     struct PersistentVolumeClaim {
         metadata: Meta,
-        /// What is wanted.
         spec: PersistentVolumeClaimSpec,
-        /// What is there.
         status: PersistentVolumeClaimStatus,
     }
 
-    /// What is wanted of a claim.
+    /// The spec of a PVC.
     struct PersistentVolumeClaimSpec {
-        /// Bound volume.
+        /// Name of the bound volume.
         volume_name: String,
         access_modes: Vec<String>,
         /// Storage class; absent at creation means the default one.
         storage_class_name: Option<String>,
-        /// Room wanted, as the request `storage`.
+        /// The requested size, in `requests.storage`.
         resources: ResourceRequirements,
-        /// Volumes that may be bound.
+        /// Restricts the volumes that the claim can bind to.
         selector: Option<LabelSelector>,
         /// `Filesystem` (also when absent) or `Block`.
         volume_mode: Option<String>,
         volume_attributes_class_name: Option<String>,
     }
 
-    /// State of a claim.
+    /// The status of a PVC.
     struct PersistentVolumeClaimStatus {
         /// `Pending`, `Bound` or `Lost`.
         phase: String,
     }
 
-    /// A volume.
+    /// A PersistentVolume (PV).
     struct PersistentVolume {
         metadata: Meta,
         spec: PersistentVolumeSpec,
-        /// What became of it.
         status: PersistentVolumeStatus,
     }
 
-    /// What a volume is.
+    /// The spec of a PV.
     struct PersistentVolumeSpec {
-        /// Nodes that reach it.
         node_affinity: VolumeNodeAffinity,
-        /// Claim that it is bound to or kept for.
+        /// The claim that the volume is bound to or reserved for.
         claim_ref: Option<ClaimReference>,
-        /// How much it holds, as `storage`.
+        /// The size, under the key `storage`.
         capacity: ResourceList,
         access_modes: Vec<String>,
         storage_class_name: String,
         /// `Filesystem` (also when absent) or `Block`.
         volume_mode: Option<String>,
         volume_attributes_class_name: Option<String>,
-        /// A directory of whichever node its pod is on.
+        /// A directory on whichever node the pod runs on.
         host_path: Option<Present>,
-        /// A volume of a CSI driver.
         csi: Option<CsiVolume>,
-        /// A disk of Amazon's cloud.
         aws_elastic_block_store: Option<Present>,
-        /// A disk of Google's cloud.
         gce_persistent_disk: Option<Present>,
-        /// A disk of Microsoft's cloud.
         azure_disk: Option<Present>,
-        /// A disk of OpenStack.
+        /// An OpenStack Cinder volume.
         cinder: Option<Present>,
-        /// A disk of Portworx.
         portworx_volume: Option<Present>,
     }
 
@@ -76,19 +67,19 @@ slim! {
     struct CsiVolume {
         /// Driver name.
         driver: String,
-        /// What the driver calls it.
+        /// The driver's ID for the volume.
         volume_handle: String,
     }
 
-    /// A claim named by a volume.
+    /// A reference from a PV to its claim.
     struct ClaimReference {
         namespace: String,
         name: String,
-        /// UID; empty means any claim of the name.
+        /// UID; empty matches any claim with this name.
         uid: String,
     }
 
-    /// What became of a volume.
+    /// The status of a PV.
     struct PersistentVolumeStatus {
         /// `Available`, `Bound`, `Released` and so on.
         phase: String,
@@ -97,35 +88,34 @@ slim! {
     /// A storage class.
     struct StorageClass {
         metadata: Meta,
-        /// Who makes volumes; `kubernetes.io/no-provisioner` means nobody.
+        /// The provisioner; `kubernetes.io/no-provisioner` disables dynamic provisioning.
         provisioner: String,
         /// `Immediate` (also when empty) or `WaitForFirstConsumer`.
         volume_binding_mode: String,
-        /// Where volumes may be made; empty means anywhere.
+        /// Topologies in which volumes may be provisioned; empty means anywhere.
         allowed_topologies: Vec<TopologySelectorTerm>,
     }
 
-    /// One way to say where volumes may be made: all its requirements must hold.
+    /// An allowed topology. All its requirements must hold.
     struct TopologySelectorTerm {
         /// Requirements on the node's labels.
         match_label_expressions: Vec<TopologySelectorRequirement>,
     }
 
-    /// A label whose value is one of those listed.
+    /// A requirement that a label has one of the listed values.
     struct TopologySelectorRequirement {
         /// Label key.
         key: String,
         values: Vec<String>,
     }
 
-    /// The CSI drivers of a node, whose name it has.
+    /// A CSINode, which lists the CSI drivers on the node of the same name.
     struct CsiNode {
         metadata: Meta,
-        /// Its drivers.
         spec: CsiNodeSpec,
     }
 
-    /// CSI drivers of a node.
+    /// The spec of a CSINode.
     struct CsiNodeSpec {
         drivers: Vec<CsiNodeDriver>,
     }
@@ -133,42 +123,39 @@ slim! {
     /// A CSI driver on a node.
     struct CsiNodeDriver {
         name: String,
-        /// What it takes.
         allocatable: VolumeNodeResources,
     }
 
-    /// How many volumes of a driver a node takes.
+    /// A driver's volume limit on one node.
     struct VolumeNodeResources {
-        /// Volumes; absent means no limit.
+        /// Maximum number of volumes; absent means no limit.
         count: Option<i64>,
     }
 
     /// A CSI driver.
     struct CsiDriver {
         metadata: Meta,
-        /// How it works.
         spec: CsiDriverSpec,
     }
 
-    /// How a CSI driver works.
+    /// The spec of a CSIDriver.
     struct CsiDriverSpec {
         /// Whether volumes are attached to nodes; absent means true.
         attach_required: Option<bool>,
-        /// Whether the scheduler looks at the room left for new volumes.
+        /// Whether the scheduler checks the remaining storage capacity for new volumes.
         storage_capacity: bool,
-        /// Whether a node without the driver takes no pod with such a volume; the scheduler knows
-        /// it from 1.37 on.
+        /// Whether pods that use this driver are kept off nodes that lack it. The scheduler honors
+        /// this from 1.37 on.
         prevent_pod_scheduling_if_missing: bool,
     }
 
-    /// A volume on its way to, on, or from a node.
+    /// A volume that is being attached to a node, is attached, or is being detached.
     struct VolumeAttachment {
         metadata: Meta,
-        /// What is wanted.
         spec: VolumeAttachmentSpec,
     }
 
-    /// What is wanted of an attachment.
+    /// The spec of a VolumeAttachment.
     struct VolumeAttachmentSpec {
         /// Driver name.
         attacher: String,
@@ -181,7 +168,7 @@ slim! {
         persistent_volume_name: Option<String>,
     }
 
-    /// Nodes that reach a volume.
+    /// The nodes from which a volume is accessible.
     struct VolumeNodeAffinity {
         /// Required terms.
         required: Option<NodeSelector>,

@@ -9,29 +9,25 @@ use super::VolumeClaimTemplate;
 use super::slim::slim;
 
 slim! {
-    /// A volume; only the kinds that a rule reads.
+    /// A pod volume, with only the source types that the rules read.
     struct Volume {
         name: String,
-        /// Scratch space that ends with the pod.
+        /// Scratch space that is deleted with the pod.
         empty_dir: Option<EmptyDir>,
         persistent_volume_claim: Option<ClaimSource>,
-        /// A claim made for this pod. With a claim named too: what that one is made from where it
-        /// is missing.
+        /// The template of a claim that is created for this pod. If `persistent_volume_claim` is
+        /// set too, that claim is created from this template when it is missing.
         ephemeral: Option<Box<EphemeralSource>>,
-        /// A disk of Google's cloud.
         gce_persistent_disk: Option<GcePersistentDisk>,
-        /// A disk of Amazon's cloud.
         aws_elastic_block_store: Option<DiskById>,
-        /// A disk of Microsoft's cloud.
         azure_disk: Option<AzureDisk>,
-        /// A disk of OpenStack.
+        /// An OpenStack Cinder volume.
         cinder: Option<DiskById>,
         portworx_volume: Option<DiskById>,
         /// A directory of the node.
         host_path: Option<Box<HostPath>>,
         nfs: Option<Present>,
         rbd: Option<RadosBlockDevice>,
-        /// iSCSI.
         iscsi: Option<IscsiDisk>,
         /// An inline CSI volume.
         csi: Option<CsiSource>,
@@ -44,7 +40,7 @@ slim! {
         kind as "type": String,
     }
 
-    /// Scratch space.
+    /// An `emptyDir` volume.
     struct EmptyDir {
         /// `Memory`, or empty for the node's disk.
         medium: String,
@@ -56,27 +52,24 @@ slim! {
         driver: String,
     }
 
-    /// A claim made for one pod.
+    /// A generic ephemeral volume: a claim that is created for one pod.
     struct EphemeralSource {
-        /// What it is made from.
         volume_claim_template: VolumeClaimTemplate,
     }
 
-    /// A disk of Google's cloud, named by a pod.
+    /// An inline GCE persistent disk.
     struct GcePersistentDisk {
         pd_name: String,
         read_only: bool,
     }
 
-    /// A disk named by its identifier.
+    /// An inline disk that is identified by a volume ID.
     struct DiskById {
-        /// Identifier.
         volume_id as "volumeID": String,
     }
 
-    /// A disk of Microsoft's cloud, named by a pod.
+    /// An inline Azure disk.
     struct AzureDisk {
-        /// Address of the disk.
         disk_uri as "diskURI": String,
     }
 
@@ -97,15 +90,15 @@ slim! {
         read_only: bool,
     }
 
-    /// Something whose presence is all that matters.
+    /// A placeholder for a field whose content is ignored. Only its presence matters.
     struct Present {}
 
-    /// A claim named by a volume.
+    /// A reference from a pod volume to a PVC.
     struct ClaimSource {
         claim_name: String,
     }
 
-    /// The path at which a container sees a volume.
+    /// The mount of a volume in a container.
     struct VolumeMount {
         /// Name of the volume.
         name: String,
@@ -113,7 +106,8 @@ slim! {
     }
 }
 
-/// Volumes of a kind that a rule reads. The others go by a name that differs from pod to pod.
+/// The volumes of a pod, without the types that no rule reads. Those can have names that differ
+/// from pod to pod, which would keep pods from sharing one spec.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 #[serde(transparent)]
 pub struct Volumes(Shared<Vec<Volume>>);

@@ -1,4 +1,4 @@
-//! What makes pods, and scales what makes them.
+//! Workload controllers and HorizontalPodAutoscalers.
 
 use crate::cluster::shared::Shared;
 
@@ -9,7 +9,7 @@ use super::{
 };
 
 slim! {
-    /// Metadata of the pods that a template makes.
+    /// The metadata of a pod template.
     struct TemplateMeta {
         labels: Shared<StringMap>,
     }
@@ -23,69 +23,62 @@ slim! {
     /// A Deployment.
     struct Deployment {
         metadata: Meta,
-        /// What is wanted.
         spec: DeploymentSpec,
-        /// What is there.
         status: WorkloadStatus,
     }
 
-    /// What is wanted of a Deployment.
+    /// The spec of a Deployment.
     struct DeploymentSpec {
-        /// Wanted pods; absent means 1.
+        /// Desired replicas; absent means 1.
         replicas: Option<i64>,
-        /// Pods it owns.
         selector: LabelSelector,
         template: PodTemplate,
-        /// How a rollout goes.
         strategy: Shared<DeploymentStrategy>,
-        /// A paused rollout.
+        /// Whether rollouts are paused.
         paused: bool,
     }
 
-    /// How a rollout goes.
+    /// The update strategy of a Deployment, a StatefulSet or a DaemonSet.
     struct DeploymentStrategy {
         /// `RollingUpdate` (also when empty) or `Recreate`.
         kind as "type": String,
-        /// How many pods may be too many or missing meanwhile.
         rolling_update: RollingUpdate,
     }
 
-    /// How many pods may be too many or missing during a rollout.
+    /// The limits of a rolling update.
     struct RollingUpdate {
-        /// Pods beyond the wanted number; absent means 25 %.
+        /// Maximum number of pods above the desired count; absent means 25%.
         max_surge: Option<IntOrPercent>,
-        /// Pods that may be missing; absent means 25 %.
+        /// Maximum number of unavailable pods; absent means 25%.
         max_unavailable: Option<IntOrPercent>,
-        /// Of a StatefulSet: the first ordinal that it reaches; absent where `rollingUpdate` is.
+        /// StatefulSets only: the lowest ordinal that is updated. Absent if `rollingUpdate` is
+        /// absent.
         partition: Option<i64>,
     }
 
     /// Counts that the workload controllers report.
     struct WorkloadStatus {
-        /// Pods.
         replicas: i64,
-        /// Ready pods.
         ready_replicas: i64,
-        /// Generation that the counts belong to.
+        /// The generation that this status was computed for.
         observed_generation: i64,
     }
 
     /// A ReplicaSet, or a ReplicationController read as one.
     struct ReplicaSet {
         metadata: Meta,
-        /// What is wanted.
         spec: ReplicaSetSpec,
         status: ReplicaSetStatus,
     }
 
-    /// What its controller reports of a ReplicaSet.
+    /// The status of a ReplicaSet.
     struct ReplicaSetStatus {
         conditions: Shared<Vec<Condition>>,
     }
 
-    /// What is wanted of a ReplicaSet.
+    /// The spec of a ReplicaSet.
     struct ReplicaSetSpec {
-        /// Wanted pods; absent means 1.
+        /// Desired replicas; absent means 1.
         replicas: Option<i64>,
         template: PodTemplate,
     }
@@ -93,36 +86,33 @@ slim! {
     /// A StatefulSet.
     struct StatefulSet {
         metadata: Meta,
-        /// What is wanted.
         spec: StatefulSetSpec,
-        /// What is there.
         status: StatefulSetStatus,
     }
 
-    /// What is wanted of a StatefulSet.
+    /// The spec of a StatefulSet.
     struct StatefulSetSpec {
-        /// Wanted pods; absent means 1.
+        /// Desired replicas; absent means 1.
         replicas: Option<i64>,
         template: PodTemplate,
         /// `OrderedReady` (also when empty) or `Parallel`.
         pod_management_policy: String,
-        /// Claims made for each pod.
+        /// Templates of the claims that are created for each pod.
         volume_claim_templates: Vec<VolumeClaimTemplate>,
-        /// Which ordinals there are.
         ordinals: StatefulSetOrdinals,
-        /// How an update of its pods goes: `RollingUpdate` (also when empty) or `OnDelete`.
+        /// `RollingUpdate` (also when empty) or `OnDelete`.
         update_strategy: DeploymentStrategy,
     }
 
-    /// Which ordinals a StatefulSet's pods have.
+    /// The numbering of a StatefulSet's pods.
     struct StatefulSetOrdinals {
-        /// The lowest.
+        /// The first ordinal.
         start: i64,
     }
 
-    /// What is there of a StatefulSet.
+    /// The status of a StatefulSet.
     struct StatefulSetStatus {
-        /// Revision of the pods that a rollout has not reached.
+        /// Revision of the pods that have not been updated yet.
         current_revision: String,
         /// Revision of the template.
         update_revision: String,
@@ -130,19 +120,16 @@ slim! {
         current_replicas: i64,
     }
 
-    /// What a claim for one pod is made from.
+    /// A template for a per-pod PVC.
     struct VolumeClaimTemplate {
         metadata: Meta,
-        /// What is wanted.
         spec: PersistentVolumeClaimSpec,
     }
 
     /// A DaemonSet.
     struct DaemonSet {
         metadata: Meta,
-        /// What is wanted.
         spec: DaemonSetSpec,
-        /// What is there.
         status: DaemonSetStatus,
     }
 
@@ -150,29 +137,27 @@ slim! {
     struct DaemonSetStatus {
         /// Nodes that should run a pod.
         desired_number_scheduled: i64,
-        /// Of those, nodes whose pod is Ready.
+        /// Number of those nodes whose pod is Ready.
         number_ready: i64,
     }
 
-    /// What is wanted of a DaemonSet.
+    /// The spec of a DaemonSet.
     struct DaemonSetSpec {
         template: PodTemplate,
-        /// How an update of its pods goes: `RollingUpdate` (also when empty) or `OnDelete`.
+        /// `RollingUpdate` (also when empty) or `OnDelete`.
         update_strategy: DeploymentStrategy,
     }
 
     /// A Job.
     struct Job {
         metadata: Meta,
-        /// What is wanted.
         spec: JobSpec,
-        /// What is there.
         status: JobStatus,
     }
 
-    /// What is wanted of a Job.
+    /// The spec of a Job.
     struct JobSpec {
-        /// Pods at a time; absent means 1.
+        /// Maximum number of pods that run at a time; absent means 1.
         parallelism: Option<i64>,
         /// Failures before the Job fails; absent means 6.
         backoff_limit: Option<i64>,
@@ -180,32 +165,31 @@ slim! {
         backoff_limit_per_index: Option<i64>,
         /// `TerminatingOrFailed` (also when absent) or `Failed`.
         pod_replacement_policy: Option<String>,
-        /// Rules on what a failed pod means.
         pod_failure_policy: Option<PodFailurePolicy>,
         /// Pods that must succeed; absent means that one success ends the Job.
         completions: Option<i64>,
         /// Indexes that may fail, where failures are counted per index; absent means any number.
         max_failed_indexes: Option<i64>,
-        /// Who runs the Job; absent means the Job controller.
+        /// The controller that manages the Job; absent means the built-in Job controller.
         managed_by: Option<String>,
-        /// A suspended Job creates nothing.
+        /// A suspended Job creates no pods.
         suspend: bool,
         template: PodTemplate,
     }
 
-    /// Rules on what a failed pod means for its Job.
+    /// Rules for how a Job handles failed pods.
     struct PodFailurePolicy {
-        /// The first that matches decides.
+        /// The first matching rule applies.
         rules: Vec<PodFailurePolicyRule>,
     }
 
-    /// One rule on what a failed pod means.
+    /// One rule of a pod failure policy.
     struct PodFailurePolicyRule {
         /// `Ignore`, `Count`, `FailIndex` or `FailJob`.
         action: String,
         /// Matches by exit code.
         on_exit_codes: Option<OnExitCodes>,
-        /// Matches by conditions of the pod, any of them.
+        /// Matches if the pod has any of these conditions.
         on_pod_conditions: Vec<PodConditionPattern>,
     }
 
@@ -224,55 +208,51 @@ slim! {
         status: String,
     }
 
-    /// What is there of a Job.
+    /// The status of a Job.
     struct JobStatus {
-        /// Pods that succeeded, or indexes that did.
+        /// Number of succeeded pods, or of succeeded indexes.
         succeeded: i64,
         /// Failed pods so far.
         failed: i64,
-        /// Conditions, `Complete` and `Failed` among them.
+        /// Conditions, including `Complete` and `Failed`.
         conditions: Vec<Condition>,
     }
 
-    /// An autoscaler of a workload.
+    /// A HorizontalPodAutoscaler (HPA).
     struct HorizontalPodAutoscaler {
         metadata: Meta,
-        /// What is wanted.
         spec: HorizontalPodAutoscalerSpec,
-        /// What it reports.
         status: HorizontalPodAutoscalerStatus,
     }
 
-    /// What is wanted of an autoscaler.
+    /// The spec of an HPA.
     struct HorizontalPodAutoscalerSpec {
         /// The workload that it scales.
         scale_target_ref: ScaleTarget,
-        /// Fewest replicas; 1 when absent.
+        /// Absent means 1.
         min_replicas: Option<i64>,
-        /// Most replicas.
         max_replicas: i64,
-        /// By what it scales.
         metrics: Vec<Metric>,
     }
 
-    /// What an autoscaler scales by.
+    /// A metric that an HPA scales on.
     struct Metric {
         /// `Resource`, `ContainerResource`, `Pods`, `Object` or `External`.
         kind as "type": String,
-        /// Of the type `Resource`.
+        /// Set for type `Resource`.
         resource: MetricSource,
-        /// Of the type `ContainerResource`.
+        /// Set for type `ContainerResource`.
         container_resource: MetricSource,
     }
 
-    /// A resource that is measured.
+    /// The resource that a metric measures.
     struct MetricSource {
         name: String,
     }
 
-    /// What an autoscaler reports.
+    /// The status of an HPA.
     struct HorizontalPodAutoscalerStatus {
-        /// Conditions, `ScalingActive` among them.
+        /// Conditions, including `ScalingActive`.
         conditions: Vec<Condition>,
     }
 
