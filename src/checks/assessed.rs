@@ -213,8 +213,9 @@ fn newer_server(snapshot: &Snapshot) -> Option<Assumed> {
 /// Sorts findings worst first, then by code, object and node.
 pub fn sort(findings: &mut [Finding]) {
     findings.sort_by(|a, b| {
-        (b.severity, a.code.as_str(), &a.object, &a.node).cmp(&(
+        (b.severity, b.harm, a.code.as_str(), &a.object, &a.node).cmp(&(
             a.severity,
+            a.harm,
             b.code.as_str(),
             &b.object,
             &b.node,

@@ -21,6 +21,7 @@ use crate::cluster::objects::{HorizontalPodAutoscaler, OwnerReference, StringMap
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
+use crate::document::harm::Harm;
 use crate::document::kubectl::Kubectl;
 use crate::document::words::some_of;
 use crate::kubernetes::workloads::WorkloadKey;
@@ -46,6 +47,7 @@ pub fn finding(
         remedy: Remedy::default(),
         otherwise: Vec::new(),
         stays_up: false,
+        harm: Harm::UNRATED,
         accepted: false,
         location: None,
         values_key: None,

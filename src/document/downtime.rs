@@ -1,12 +1,18 @@
 //! What goes down in a drain, and until when.
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 use serde::{Serialize, Serializer};
 
 use crate::document::drained_by::{DrainedBy, THE_NODE};
+use crate::document::harm::{Harm, HarmClass};
 use crate::document::preflight::{Span, WorkloadLoss};
+use crate::document::seconds::Seconds;
 use crate::document::words::{NAMED, agreeing, counted, some_in_words};
+
+/// The end of an outage that needs no action.
+pub const UNTIL_REPLACED: &str = "until a replacement is Ready";
 
 /// For how long something is down, the shortest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -77,9 +83,38 @@ pub struct Downtime {
     pub fate: Fate,
     /// Until when, such as `until a replacement is Ready`; may be empty.
     pub until: String,
+    /// The harm, with the estimated duration if there is one.
+    pub harm: Harm,
 }
 
 impl Downtime {
+    /// Builds a downtime whose harm follows from its fate and its length.
+    pub fn new(what: String, name: String, fate: Fate, length: Length, until: String) -> Self {
+        let class = match (fate, length) {
+            (Fate::Lost | Fate::MayBeLost, _) => HarmClass::DataLoss,
+            (Fate::StaysTerminating | Fate::StayTerminating, _) => HarmClass::Degraded,
+            (_, Length::UntilUncordoned | Length::ForGood) => HarmClass::NeedsAction,
+            (Fate::Fails | Fate::NoEndpoint, _) => HarmClass::Dependency,
+            _ => HarmClass::Outage,
+        };
+        Self { length, what, name, fate, until, harm: Harm { class, downtime: None } }
+    }
+
+    /// Returns the sort key for its harm. The greater key is the worse.
+    pub fn rank(&self) -> impl Ord + use<> {
+        // That no pod can be created concerns every team. Otherwise the workload comes before the
+        // webhook or API that it serves.
+        let (class, is_certain, harm) = self.harm.rank(self.fate != Fate::MayHaveNoReadyPod);
+        (class, self.fate == Fate::Fails, !self.follows(), is_certain, self.length, harm)
+    }
+
+    /// Returns its length for a table cell, such as `~2m`, or `None` if that is unknown.
+    pub fn short_length(&self) -> Option<String> {
+        let has_an_end = self.length > Length::UntilReplaced || self.until != UNTIL_REPLACED;
+        let end = has_an_end.then(|| self.until.clone()).filter(|until| !until.is_empty());
+        self.harm.downtime.map(Seconds::short).or(end)
+    }
+
     /// A workload that kubectl leaves without a Ready pod.
     pub fn of(loss: &WorkloadLoss) -> Self {
         Self::by(DrainedBy::KUBECTL, loss)
@@ -107,7 +142,10 @@ impl Downtime {
                 format!("until a replacement is Ready, at worst {until_back}"),
             ),
             Span { least: 0, .. } => (Length::UntilUncordoned, until_back),
-            _ => (Length::UntilReplaced, "until a replacement is Ready".to_owned()),
+            _ => match loss.impact.ready_once {
+                Some(once) => (Length::UntilReplaced, format!("until {once}")),
+                None => (Length::UntilReplaced, UNTIL_REPLACED.to_owned()),
+            },
         };
         Self {
             length,
@@ -115,20 +153,21 @@ impl Downtime {
             name: loss.name.clone(),
             fate: if loss.always_down { Fate::NoReadyPod } else { Fate::MayHaveNoReadyPod },
             until,
+            harm: loss.harm(),
         }
     }
 
     /// A pod that nothing recreates, or perhaps nothing.
     pub fn of_pod((namespace, name): (&str, &str), fate: Fate) -> Self {
         let (what, name) = (format!("pod {name} ({namespace})"), format!("pod {name}"));
-        Self { length: Length::ForGood, what, name, fate, until: String::new() }
+        Self::new(what, name, fate, Length::ForGood, String::new())
     }
 
     /// Pods that kubectl leaves Terminating.
     pub fn left_terminating(what: String, pods: usize) -> Self {
         let fate = if pods == 1 { Fate::StaysTerminating } else { Fate::StayTerminating };
         let (name, until) = (counted(pods, "pod"), String::new());
-        Self { length: Length::UntilUncordoned, what, name, fate, until }
+        Self::new(what, name, fate, Length::UntilUncordoned, until)
     }
 
     /// Whether it follows from the loss of a workload.
@@ -143,8 +182,7 @@ impl Downtime {
 
     /// A pod that is deleted before it has done its work.
     pub fn interrupted(name: String) -> Self {
-        let (length, until) = (Length::UntilReplaced, String::new());
-        Self { length, what: name.clone(), name, fate: Fate::Interrupted, until }
+        Self::new(name.clone(), name, Fate::Interrupted, Length::UntilReplaced, String::new())
     }
 
     /// Builds the downtime of a Job that a plan suspends, which deletes its pods.
@@ -159,7 +197,13 @@ impl Downtime {
 impl std::fmt::Display for Downtime {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(formatter, "{} {}", self.what, self.fate.said_of(1))?;
-        if self.until.is_empty() { Ok(()) } else { write!(formatter, " {}", self.until) }
+        if !self.until.is_empty() {
+            write!(formatter, " {}", self.until)?;
+        }
+        self.harm
+            .downtime
+            .iter()
+            .try_for_each(|seconds| write!(formatter, " ({})", seconds.about()))
     }
 }
 
@@ -169,10 +213,17 @@ impl Serialize for Downtime {
     }
 }
 
+/// Returns the downtimes, worst first.
+pub fn by_harm<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<&'a Downtime> {
+    let mut all = Vec::from_iter(all);
+    all.sort_by_key(|down| Reverse(down.rank()));
+    all
+}
+
 /// What goes down, a clause for all that share their fate and its length; the worst first.
 pub fn clauses<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<String> {
     let mut groups: Vec<Vec<&Downtime>> = Vec::new();
-    for down in all {
+    for down in by_harm(all) {
         match groups
             .iter_mut()
             .find(|group| (group[0].fate, &group[0].until) == (down.fate, &down.until))
@@ -181,23 +232,23 @@ pub fn clauses<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<String> {
             None => groups.push(vec![down]),
         }
     }
-    // That no pod can be created concerns every team.
-    groups.sort_by_key(|group| {
-        (group[0].fate != Fate::Fails, group[0].follows(), Reverse(group[0].length))
-    });
     let (shown, rest) = groups.split_at(groups.len().min(NAMED));
     let mut before = "";
     let mut clauses = Vec::new();
     for group in shown {
-        let (names, Downtime { fate, until, .. }) = (names(group), group[0]);
+        let Downtime { fate, until, length, .. } = group[0];
+        let duration = common_duration(group);
+        let names = names(group, duration.is_none());
         let who = match fate {
             Fate::NoEndpoint if names.len() > 1 => format!("{} webhooks or APIs", names.len()),
             _ => some_in_words(&names, NAMED),
         };
-        let when = if until == before && group[0].length != Length::ForGood && !until.is_empty() {
-            "until then"
-        } else {
-            until
+        let when = match duration {
+            Some(duration) => format!("for {duration}"),
+            None if until == before && *length != Length::ForGood && !until.is_empty() => {
+                "until then".to_owned()
+            }
+            None => until.clone(),
         };
         clauses.push(format!("{who} {} {when}", fate.said_of(names.len())).trim_end().to_owned());
         before = until;
@@ -207,17 +258,45 @@ pub fn clauses<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<String> {
     clauses
 }
 
-/// Each once; in full where two have the same name.
-fn names(all: &[&Downtime]) -> Vec<String> {
-    let mut names: Vec<String> = Vec::new();
+/// Returns the duration in words, if it is known and the same for the whole group.
+fn common_duration(group: &[&Downtime]) -> Option<String> {
+    let mut durations = group.iter().map(|down| down.harm.downtime.map(Seconds::about));
+    let first = durations.next()??;
+    durations.all(|other| other.as_ref() == Some(&first)).then_some(first)
+}
+
+/// Returns each name once; in full where two have the same name.
+fn names(all: &[&Downtime], with_durations: bool) -> Vec<String> {
+    let mut named: Vec<(&String, Option<Seconds>)> = Vec::new();
     for down in all {
         let twin = all.iter().any(|other| other.name == down.name && other.what != down.what);
         let name = if twin && down.fate != Fate::Fails { &down.what } else { &down.name };
-        if !names.contains(name) {
-            names.push(name.clone());
+        if named.iter().all(|(known, _)| *known != name) {
+            named.push((name, down.harm.downtime.filter(|_| with_durations)));
         }
     }
-    names
+    let names = named.into_iter().map(|(name, seconds)| match seconds {
+        Some(seconds) => format!("{name} ({})", seconds.short()),
+        None => name.clone(),
+    });
+    names.collect()
+}
+
+/// Describes the worst of several workloads that go down, and counts the others.
+pub fn worst_and_count<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<String> {
+    let all = by_harm(all);
+    let Some((worst, others)) = all.split_first() else { return Vec::new() };
+    let mut distinct = BTreeSet::from_iter(others.iter().map(|down| &down.what));
+    distinct.remove(&worst.what);
+    let is_certain = |what: &&String| {
+        others.iter().any(|down| down.what == **what && down.fate != Fate::MayHaveNoReadyPod)
+    };
+    let go = match distinct.iter().all(is_certain) {
+        true => agreeing(distinct.len(), "goes", "go"),
+        false => "may go",
+    };
+    let more = format!("{} {go} down", counted(distinct.len(), "more workload"));
+    clauses([*worst]).into_iter().chain((!distinct.is_empty()).then_some(more)).collect()
 }
 
 #[cfg(test)]
@@ -226,7 +305,29 @@ mod tests {
 
     fn down(name: &str, fate: Fate, length: Length, until: &str) -> Downtime {
         let (what, name) = (format!("thing {name}"), name.to_owned());
-        Downtime { length, what, name, fate, until: until.to_owned() }
+        Downtime::new(what, name, fate, length, until.to_owned())
+    }
+
+    fn lasting(name: &str, seconds: Option<u32>) -> Downtime {
+        let mut down = down(name, Fate::NoReadyPod, Length::UntilReplaced, UNTIL_REPLACED);
+        down.harm.downtime = seconds.map(Seconds::exactly);
+        down
+    }
+
+    #[test]
+    fn durations_are_shown_and_the_longest_comes_first() {
+        let [web, api, chat] = [("web", 10), ("api", 11), ("chat", 660)]
+            .map(|(name, seconds)| lasting(name, Some(seconds)));
+        let unknown = lasting("db", None);
+        assert_eq!(clauses([&web, &api]), ["api and web have no Ready pod for about 10 s"]);
+        assert_eq!(
+            clauses([&web, &unknown, &chat]),
+            ["chat (~11m), db and web (~10s) have no Ready pod until a replacement is Ready"]
+        );
+        assert_eq!(
+            worst_and_count([&web, &api, &chat, &web]),
+            ["chat has no Ready pod for about 11 min", "2 more workloads go down"]
+        );
     }
 
     #[test]
@@ -250,8 +351,8 @@ mod tests {
             ),
             (
                 vec![&api, &web, &tool, &pods],
-                "pod creation fails until the uncordon|tool is deleted permanently|\
-                    web has no Ready pod until the uncordon|-o wide shows 1 more",
+                "tool is deleted permanently|pod creation fails until the uncordon|\
+                    web has no Ready pod until then|-o wide shows 1 more",
             ),
         ] {
             assert_eq!(clauses(all).join("|"), said);

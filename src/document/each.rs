@@ -6,6 +6,7 @@ use crate::document::accepted::accepted;
 use crate::document::codes::Code;
 use crate::document::downtime::Downtime;
 use crate::document::finding::{Certainty, Finding, NotAssessed, Severity, Verdict};
+use crate::document::harm::Harm;
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{DrainResult, Span, WorkloadLoss};
@@ -71,6 +72,9 @@ pub struct NodePreflight {
     /// The workloads of both `gone` and `away`, worst first.
     #[serde(skip)]
     pub down: Vec<Downtime>,
+    /// The harm of the finding that decides the verdict.
+    #[serde(skip)]
+    pub harm: Harm,
     /// Number of leader changes.
     pub leaders: usize,
     /// The result if the missing information changes nothing; only for an `unknown` verdict.
@@ -117,6 +121,7 @@ impl NodePreflight {
                 .collect(),
             away: losses.iter().filter(|loss| loss.lowest == 0 && loss.after.least > 0).count(),
             down: losses.iter().filter(|loss| loss.is_down()).map(Downtime::of).collect(),
+            harm: Finding::deciding(findings).map(|finding| finding.harm).unwrap_or_default(),
             leaders: findings.iter().filter(leads).count(),
             provided: None,
         }

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::document::codes::Code;
+use crate::document::harm::{Harm, HarmClass};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::text::arguments;
 use crate::text::excerpt::Excerpt;
@@ -253,6 +254,9 @@ pub struct Finding {
     /// Whether the workload only loses replicas and keeps a Ready pod.
     #[serde(skip)]
     pub stays_up: bool,
+    /// The harm, which orders findings of the same severity.
+    #[serde(skip)]
+    pub harm: Harm,
     /// Whether the user accepted the finding. It is then shown but excluded from the verdict.
     pub accepted: bool,
     /// The position in a file that the finding refers to; absent if there is none.
@@ -317,7 +321,12 @@ impl Finding {
             (!follows(finding), !finding.stays_up, finding.code == Code::UnmanagedPod)
         };
         // Of equals the first, as it is shown first.
-        open.rev().max_by_key(|finding| (finding.severity, finding.certainty, harm(finding)))
+        open.rev().max_by_key(|finding| (finding.severity, finding.rank(), harm(finding)))
+    }
+
+    /// Returns the sort key for its harm. The greater key is the worse.
+    pub fn rank(&self) -> (HarmClass, bool, Harm) {
+        self.harm.rank(self.certainty == Certainty::Certain)
     }
 }
 

@@ -24,15 +24,31 @@ pub enum HarmClass {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Harm {
     pub class: HarmClass,
-    /// How long it lasts. An unknown duration ranks above every known one, because it may be
-    /// longer.
+    /// How long it lasts, if that is known.
     pub downtime: Option<Seconds>,
+}
+
+/// The duration in seconds that an unknown one is ranked as. It comes before outages that are known
+/// to be brief, but does not hide one that is known to be long.
+const RANK_OF_UNKNOWN: u32 = 300;
+
+impl Harm {
+    /// The harm of a finding that nothing has rated.
+    pub const UNRATED: Self = Self { class: HarmClass::Outage, downtime: None };
+
+    /// Returns a sort key that, within a class, ranks what is certain above what is only possible.
+    pub const fn rank(self, is_certain: bool) -> (HarmClass, bool, Self) {
+        (self.class, is_certain, self)
+    }
+
+    fn key(self) -> (HarmClass, u32, Option<Seconds>) {
+        (self.class, self.downtime.map_or(RANK_OF_UNKNOWN, |seconds| seconds.most), self.downtime)
+    }
 }
 
 impl Ord for Harm {
     fn cmp(&self, other: &Self) -> Ordering {
-        let key = |harm: &Self| (harm.class, harm.downtime.is_none(), harm.downtime);
-        key(self).cmp(&key(other))
+        self.key().cmp(&other.key())
     }
 }
 

@@ -1,5 +1,7 @@
 //! The documents that commands print, field for field as `-o json` shows them.
 
+use std::cmp::Reverse;
+
 use serde::Serialize;
 
 use crate::cluster::objects::Pod;
@@ -7,13 +9,15 @@ use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::control_plane::Reboot;
 use crate::document::downtime::Downtime;
-use crate::document::finding::{Certainty, Finding, NotAssessed, Verdict};
+use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
+use crate::document::harm::{Harm, HarmClass};
 use crate::document::header::Header;
 use crate::document::hindrance::Hindrance;
 use crate::document::models::{MovingStep, ServedModel};
 use crate::document::outcome::DrainOutcome;
 use crate::document::plan::Way;
 use crate::document::run::OtherDrainer;
+use crate::document::seconds::Seconds;
 use crate::kubernetes::workloads::WorkloadKey;
 
 /// The outcome of a whole drain.
@@ -325,6 +329,19 @@ impl std::fmt::Display for Span {
     }
 }
 
+/// What makes the outage of a workload worse than its duration says.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Impact {
+    /// Whether it serves a webhook, an aggregated API or the cluster's DNS.
+    pub is_dependency: bool,
+    /// The Services that its evicted pods are endpoints of.
+    pub services: Vec<ObjectRef>,
+    /// What a person must bring about before a replacement is Ready, such as `it is unsealed`.
+    pub ready_once: Option<&'static str>,
+    /// Whether an application's data is deleted or left behind with its pods.
+    pub loses_data: bool,
+}
+
 /// A workload that loses Ready pods.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -346,6 +363,12 @@ pub struct WorkloadLoss {
     /// Whether every run has a moment without a Ready pod.
     #[serde(skip)]
     pub always_down: bool,
+    /// The estimated time without a Ready pod. Absent if the workload keeps a Ready pod, if the time
+    /// is unknown, or if the outage may not end by itself.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub downtime_seconds: Option<Seconds>,
+    #[serde(skip)]
+    pub impact: Impact,
     /// Number of Ready pods once the cluster has settled, before the uncordon.
     pub after: Span,
     /// Number of Ready pods after the uncordon.
@@ -416,7 +439,7 @@ pub struct DrainPreflight {
     pub unserved: Vec<UnservedRow>,
     /// Leaders on the drained nodes.
     pub leaders: Vec<LeaderRow>,
-    /// Workloads that lose Ready pods, starting with those that have none left.
+    /// Workloads that lose Ready pods: first those that have none at some moment, worst first.
     pub losses: Vec<WorkloadLoss>,
     /// Pods on other nodes that are preempted and not recreated.
     #[serde(skip)]
@@ -467,6 +490,35 @@ impl WorkloadLoss {
         self.lowest == 0 || self.after.least == 0
     }
 
+    /// Returns whether it goes down, and is certain to come back without anyone acting.
+    pub fn recovers_by_itself(&self) -> bool {
+        self.is_down() && self.after.least > 0 && self.impact.ready_once.is_none()
+    }
+
+    /// Returns the harm of its loss of Ready pods, without that of lost data.
+    pub fn outage_harm(&self) -> Harm {
+        let class = match (self.is_down(), self.recovers_by_itself()) {
+            (false, _) => HarmClass::Degraded,
+            (true, false) => HarmClass::NeedsAction,
+            _ if self.impact.is_dependency => HarmClass::Dependency,
+            _ => HarmClass::Outage,
+        };
+        Harm { class, downtime: self.downtime_seconds }
+    }
+
+    /// Returns the harm of all that happens to it.
+    pub fn harm(&self) -> Harm {
+        match self.impact.loses_data {
+            true => Harm { class: HarmClass::DataLoss, downtime: self.downtime_seconds },
+            false => self.outage_harm(),
+        }
+    }
+
+    /// Sorts outages before lost replicas, and each by harm. Equal ones keep their order.
+    pub fn sort(all: &mut [Self]) {
+        all.sort_by_key(|loss| Reverse((loss.is_down(), loss.harm().rank(loss.always_down))));
+    }
+
     /// Whether the finding is about the workload.
     pub fn is(&self, finding: &Finding) -> bool {
         let object = &finding.object;
@@ -489,6 +541,14 @@ impl WorkloadLoss {
             };
             match all.iter_mut().find(same) {
                 Some(known) => {
+                    known.downtime_seconds = match (known.is_down(), loss.is_down()) {
+                        (true, true) => {
+                            let both = known.downtime_seconds.zip(loss.downtime_seconds);
+                            both.map(|(one, other)| one.or(other))
+                        }
+                        _ => known.downtime_seconds.or(loss.downtime_seconds),
+                    };
+                    known.impact.loses_data |= loss.impact.loses_data;
                     known.lowest = known.lowest.min(loss.lowest);
                     known.gated |= loss.gated;
                     known.always_down &= loss.always_down;
@@ -498,6 +558,7 @@ impl WorkloadLoss {
                 None => all.push(loss),
             }
         }
+        Self::sort(all);
     }
 }
 

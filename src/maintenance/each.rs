@@ -38,7 +38,9 @@ pub fn assess(snapshot: &Snapshot, found: &Found<'_>, request: &Request) -> Drai
         findings.extend(of_node);
         not_assessed.extend(gaps);
     }
-    let lost = |row: &NodePreflight| (row.gone.len(), row.pending_pods.most, row.away, row.evicted);
+    let lost = |row: &NodePreflight| {
+        (row.harm, row.gone.len(), row.pending_pods.most, row.away, row.evicted)
+    };
     nodes.sort_by(|a, b| {
         (b.verdict, b.outcome, b.certainty, lost(b), &a.node).cmp(&(
             a.verdict,

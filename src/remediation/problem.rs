@@ -225,13 +225,8 @@ fn lost(row: &EvictionRow, snapshot: &Snapshot) -> Option<Downtime> {
 
 /// Builds the downtime entry for a model that GPUStack serves only from the drained node.
 pub fn of_model(model: &str, until: String) -> Downtime {
-    Downtime {
-        length: Length::UntilReplaced,
-        what: format!("model {model}"),
-        name: format!("model {model}"),
-        fate: Fate::NoAnswer,
-        until,
-    }
+    let name = format!("model {model}");
+    Downtime::new(name.clone(), name, Fate::NoAnswer, Length::UntilReplaced, until)
 }
 
 fn no_endpoint(row: &UnservedRow, by: DrainedBy) -> Option<Downtime> {
@@ -258,18 +253,22 @@ fn no_endpoint(row: &UnservedRow, by: DrainedBy) -> Option<Downtime> {
         ),
         None => (webhook.clone(), webhook, Fate::NoEndpoint),
     };
-    Some(Downtime { length, what, name, fate, until })
+    Some(Downtime::new(what, name, fate, length, until))
 }
 
 /// Returns the workloads whose outage does not count against the verdict.
 pub fn tolerated_outages(document: &DrainPreflight) -> BTreeSet<WorkloadKey> {
     let counting = Vec::from_iter(document.findings.iter().filter(|finding| finding.counts()));
-    // A finding about a PDB, a webhook or an API may be caused by any workload's outage.
-    let about_a_loss = |finding: &&Finding| document.losses.iter().any(|loss| loss.is(finding));
-    if !counting.iter().all(about_a_loss) {
-        return BTreeSet::new();
-    }
-    let losses = document.losses.iter().filter(|loss| !counting.iter().any(|it| loss.is(it)));
+    let explained = |finding: &&Finding| document.losses.iter().any(|loss| causes(loss, finding));
+    let all_explained = counting.iter().all(explained)
+        && counting.iter().all(|finding| finding.code != Code::ReplacementNotCreated);
+    // A webhook or an API that is down can block evictions and replacements, under findings that
+    // do not name its workload.
+    let harmless = |loss: &&WorkloadLoss| {
+        !counting.iter().any(|finding| causes(loss, finding))
+            && (all_explained || loss.is_down() && !loss.impact.is_dependency)
+    };
+    let losses = document.losses.iter().filter(harmless);
     losses
         .map(|loss| WorkloadKey {
             kind: loss.kind.clone(),
@@ -277,4 +276,10 @@ pub fn tolerated_outages(document: &DrainPreflight) -> BTreeSet<WorkloadKey> {
             name: loss.name.clone(),
         })
         .collect()
+}
+
+/// Returns whether another pod of the workload could resolve the finding.
+fn causes(loss: &WorkloadLoss, finding: &Finding) -> bool {
+    loss.is(finding) && finding.code != Code::LocalData
+        || loss.impact.services.contains(&finding.object)
 }

@@ -20,8 +20,9 @@ pub fn word(verdict: Verdict, accepted: bool) -> &'static str {
 pub fn reminder(findings: &[Finding]) -> Option<String> {
     let mut codes: Vec<String> =
         accepted(findings).map(|finding| finding.code.as_str().to_owned()).collect();
+    codes.sort();
     codes.dedup();
-    (!codes.is_empty()).then(|| {
+    (!codes.is_empty() && !findings.iter().any(Finding::counts)).then(|| {
         format!(
             "nothing, as you accepted {}. It still happens (see below).",
             some_of(&codes, NAMED)
@@ -48,7 +49,7 @@ pub struct Answer<'a, D> {
     /// The summary at the top of the text output.
     #[serde(skip_serializing_if = "Option::is_none")]
     headline: Option<Said>,
-    /// Findings that `--accept` excluded from the verdict. They are also listed in `findings`.
+    /// Findings that `--accept` or the annotation `gpustack-ha/accept` excluded from the verdict. They are also listed in `findings`.
     #[serde(skip_serializing_if = "Option::is_none")]
     accepted: Option<Vec<&'a Finding>>,
 }

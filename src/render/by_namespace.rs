@@ -88,7 +88,7 @@ fn paragraph(doc: &DrainPreflight, namespace: &str) -> String {
         losses.partition(|loss| loss.lowest == 0);
     let mut text = Vec::new();
     let mut add = |losses: Vec<&WorkloadLoss>, [one, several]: [String; 2]| {
-        let names: Vec<String> = losses.iter().map(|loss| loss.name.clone()).collect();
+        let names: Vec<String> = losses.iter().map(|loss| with_length(loss)).collect();
         if !names.is_empty() {
             let what = if names.len() == 1 { one } else { several };
             text.push(format!("{} {what}.", some_of(&names, WORKLOADS)));
@@ -134,6 +134,14 @@ fn paragraph(doc: &DrainPreflight, namespace: &str) -> String {
         format!("Model {} is loaded again: {}.", model.model, counted(model.loads, "time"))
     }));
     text.join(" ")
+}
+
+fn with_length(loss: &WorkloadLoss) -> String {
+    match (loss.downtime_seconds, loss.impact.ready_once) {
+        (Some(seconds), _) => format!("{} ({})", loss.name, seconds.about()),
+        (None, Some(once)) => format!("{} (Ready only once {once})", loss.name),
+        (None, None) => loss.name.clone(),
+    }
 }
 
 fn uncordon(doc: &DrainPreflight) -> String {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::document::codes::Code;
-use crate::document::downtime::Fate;
+use crate::document::downtime::{Downtime, Fate, Length, by_harm};
 use crate::document::each::{DrainPreflights, NodePreflight};
 use crate::document::finding::{Certainty, Finding, Verdict};
 use crate::document::outcome::DrainOutcome;
@@ -191,7 +191,7 @@ fn nodes(doc: &DrainPreflights, wide: bool) -> Vec<Block> {
                 .tinted(stands(row).then_some(Tint::Bad)),
             cell(row.outcome != DrainOutcome::Unknown, row.evicted.to_string()),
             cell(known && (any_pending || wide), row.pending_pods.to_string()),
-            cell(known && !row.down.is_empty(), down(row, wide)),
+            cell(known && !row.down.is_empty(), down(&row.down, wide)),
             cell(wide, row.leaders.to_string()),
             cell(wide, codes.join(", ")),
         ];
@@ -231,11 +231,29 @@ fn with_its_nodes(doc: &DrainPreflights, why: &String) -> String {
     }
 }
 
-/// Lists the workloads that have no Ready pod at some point, certain outages first.
-fn down(row: &NodePreflight, wide: bool) -> String {
-    let named =
-        |fate| row.down.iter().filter(move |down| down.fate == fate).map(|down| down.name.clone());
-    let possible = named(Fate::MayHaveNoReadyPod).map(|name| format!("{name} (possible)"));
-    let names = Vec::from_iter(named(Fate::NoReadyPod).chain(possible));
-    if wide { names.join(", ") } else { some_of(&names, 1) }
+/// Lists the workloads that have no Ready pod at some point, worst first. Without `wide`, names only
+/// the worst and counts the rest.
+pub(super) fn down(all: &[Downtime], wide: bool) -> String {
+    let all = by_harm(all).into_iter();
+    let of_workloads =
+        all.filter(|it| matches!(it.fate, Fate::NoReadyPod | Fate::MayHaveNoReadyPod));
+    let names = Vec::from_iter(of_workloads.map(with_length));
+    match names.as_slice() {
+        [worst, others @ ..] if !wide && !others.is_empty() => {
+            format!("{worst} and {} more", others.len())
+        }
+        _ => names.join(", "),
+    }
+}
+
+fn with_length(down: &Downtime) -> String {
+    let length = match down.length {
+        Length::UntilReplaced => down.short_length(),
+        Length::UntilUncordoned | Length::ForGood => None,
+    };
+    let possible = (down.fate == Fate::MayHaveNoReadyPod).then(|| "possible".to_owned());
+    match Vec::from_iter(length.into_iter().chain(possible)).join(", ") {
+        notes if notes.is_empty() => down.name.clone(),
+        notes => format!("{} ({notes})", down.name),
+    }
 }

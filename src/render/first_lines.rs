@@ -4,6 +4,7 @@ use crate::document::accepted::accepted;
 use crate::document::codes::Code;
 use crate::document::downtime::{self, Downtime, Fate};
 use crate::document::finding::{Certainty, Finding, Helps, Severity, Verdict};
+use crate::document::harm::HarmClass;
 use crate::document::outcome::DrainOutcome;
 use crate::document::plan;
 use crate::document::plan::Way;
@@ -20,8 +21,9 @@ pub fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
     let mut notes = Vec::new();
     // A safe drain may be followed by an unsafe reboot, so that warning comes first.
     notes.extend(doc.reboot.line().filter(|_| doc.reboot.verdict == Verdict::Unsafe));
-    notes.push(Prose::labelled(TO_DO, format!("{}{}", before_a_reboot(doc), to_do(doc))));
     let changed = way.filter(|way| !way.as_it_is);
+    notes.extend(other_outages(doc).filter(|_| changed.is_some()));
+    notes.push(Prose::labelled(TO_DO, format!("{}{}", before_a_reboot(doc), to_do(doc))));
     notes.extend(match changed {
         Some(way) => Some(Prose::labelled(RESULT, ways::result(way))),
         None => what_else(doc, way, &text),
@@ -80,8 +82,9 @@ fn what_happens(doc: &DrainPreflight) -> String {
     match lead(doc) {
         // If the drain finishes, the worst finding is what explains the verdict.
         Some(lead) if finishes => {
-            let cost = losses::cost(doc, lead).unwrap_or_else(|| sentence(&lead.message));
-            format!("{start}, but {cost}")
+            let cost = |it: &Finding| losses::cost(doc, it).unwrap_or_else(|| it.message.clone());
+            let all = worse_than(doc, lead).into_iter().chain([lead]);
+            format!("{start}, but {}", sentences(&Vec::from_iter(all.map(cost))))
         }
         None if finishes
             && doc.gone().count() > 0
@@ -91,6 +94,34 @@ fn what_happens(doc: &DrainPreflight) -> String {
         }
         _ => format!("{start}: {}", sentence(&doc.drain.why)),
     }
+}
+
+/// Returns a finding of a lower severity than `lead` that does a worse kind of harm. For example,
+/// lost data is only `at-risk`, while a pause of a webhook can be `unsafe`.
+fn worse_than<'a>(doc: &'a DrainPreflight, lead: &Finding) -> Option<&'a Finding> {
+    let counting = doc.findings.iter().filter(|finding| finding.counts());
+    let worst = counting.rev().max_by_key(|finding| finding.rank())?;
+    let is_worse = worst.harm.class > lead.harm.class.max(HarmClass::Dependency);
+    (is_worse && lead.code != Code::NotAssessed).then_some(worst)
+}
+
+/// Returns the note that names the worst outage that the first line leaves out, and counts the
+/// rest. Without it, a page with advice would only say what goes down after that advice.
+fn other_outages(doc: &DrainPreflight) -> Option<Prose> {
+    let lead = lead(doc).filter(|_| doc.header.provided.is_none())?;
+    let finishes = doc.drain.outcome == DrainOutcome::Finishes;
+    let first = worse_than(doc, lead).filter(|_| finishes).into_iter().chain([lead]);
+    let first = first.filter(|finding| finding.code != Code::LocalData);
+    let told = Vec::from_iter(first.flat_map(|finding| losses::of_first_line(doc, finding)));
+    let counts = |loss: &WorkloadLoss| doc.findings.iter().any(|it| it.counts() && loss.is(it));
+    let untold = doc.losses.iter().filter(|loss| {
+        loss.is_down()
+            && counts(loss)
+            && !told.contains(loss)
+            && !loss.impact.services.contains(&lead.object)
+    });
+    let clauses = downtime::worst_and_count(&Vec::from_iter(untold.map(Downtime::of)));
+    (!clauses.is_empty()).then(|| Prose::labelled("Also", sentences(&clauses)))
 }
 
 fn outcome_in_words(nodes: &[String], outcome: DrainOutcome, certainty: Certainty) -> String {
@@ -121,7 +152,10 @@ fn to_do(doc: &DrainPreflight) -> String {
         return ways::to_do(doc, way);
     }
     if let Some(finding) = to_fix(doc) {
-        return finding.remedy.to_do();
+        return match lead(doc).filter(|lead| lead.object != finding.object) {
+            Some(lead) => for_another_object(lead, finding),
+            None => finding.remedy.to_do(),
+        };
     }
     reminder(&doc.findings).unwrap_or_else(|| {
         let given = doc.header.assumed.iter().any(|assumed| assumed.given);
@@ -135,6 +169,12 @@ fn to_do(doc: &DrainPreflight) -> String {
             words::nodes(&doc.nodes)
         )
     })
+}
+
+/// Returns a "To do" text that says why it is about something else than the first line.
+fn for_another_object(lead: &Finding, other: &Finding) -> String {
+    let unavoidable = format!("no command avoids that for {}", lead.object.name);
+    format!("{unavoidable}. For {}, {}", other.object.name, other.remedy.to_do())
 }
 
 /// Returns the "Also" note: effects of the unchanged drain that the first line does not mention.
@@ -151,8 +191,11 @@ fn what_else(doc: &DrainPreflight, way: Option<&Way>, first: &str) -> Option<Pro
     };
     let told = lead
         .filter(|lead| lead.code != Code::ReplacementPreempts && in_first(lead))
-        .map(|lead| losses::of_first_line(doc, lead))
-        .unwrap_or_default();
+        .into_iter()
+        .chain(lead.and_then(|lead| worse_than(doc, lead)).filter(|worse| in_first(worse)))
+        .filter(|finding| finding.code != Code::LocalData)
+        .flat_map(|finding| losses::of_first_line(doc, finding))
+        .collect::<Vec<_>>();
     let told = |name: &str| told.iter().any(|loss| loss.name == name);
     let of_service = lead.is_some_and(|lead| lead.object.kind == "Service");
     let down = doc.losses.iter().filter(|loss| loss.is_down()).map(Downtime::of);

@@ -1,7 +1,5 @@
 //! Groups the findings about workloads that lose pods into one entry per cause.
 
-use std::collections::BTreeMap;
-
 use crate::document::codes::Code;
 use crate::document::downtime::{self, Downtime};
 use crate::document::finding::{Certainty, Finding, Severity};
@@ -22,7 +20,7 @@ pub fn help(doc: &DrainPreflight, finding: &Finding) -> &'static str {
             "run a second replica of each on another node"
         }
         true if group.all(|finding| finding.remedy.command.is_none()) => {
-            "drain when a short outage is acceptable"
+            "drain when the outage is acceptable"
         }
         true => "run a second replica on another node of those that can have one",
         false => "find out whether their controllers recreate them",
@@ -121,14 +119,19 @@ pub fn pending(doc: &DrainPreflight) -> Option<String> {
 /// Lists workloads by namespace, such as
 /// `cache-44 4 of 5, queue-57 (team-00), web-43 (team-02, possible)`.
 fn names(losses: &[&WorkloadLoss]) -> String {
-    let mut groups: BTreeMap<(bool, &str), Vec<String>> = BTreeMap::new();
+    let mut groups: Vec<((bool, &str), Vec<String>)> = Vec::new();
     for loss in losses.iter().take(NAMED) {
         let left = match loss.after.least {
             least if least > 0 && least < loss.before => format!(" {least} of {}", loss.before),
             _ => String::new(),
         };
         let perhaps = loss.after.most >= loss.before && loss.after.least < loss.before;
-        groups.entry((perhaps, &loss.namespace)).or_default().push(format!("{}{left}", loss.name));
+        let (key, name) = ((perhaps, loss.namespace.as_str()), format!("{}{left}", loss.name));
+        // Only neighbors share a namespace, which keeps the order by harm.
+        match groups.last_mut().filter(|(last, _)| *last == key) {
+            Some((_, names)) => names.push(name),
+            None => groups.push((key, vec![name])),
+        }
     }
     let parts = groups.into_iter().map(|((perhaps, namespace), names)| {
         let perhaps = if perhaps { ", possible" } else { "" };
@@ -156,7 +159,12 @@ pub fn cost(doc: &DrainPreflight, worst: &Finding) -> Option<String> {
         return returning(doc, worst);
     }
     if !together(doc, worst) {
-        return None;
+        let mut own = doc.losses.iter().filter(|loss| loss.is(worst));
+        let has_a_length = |loss: &&WorkloadLoss| {
+            loss.is_down() && (loss.downtime_seconds.is_some() || loss.impact.ready_once.is_some())
+        };
+        let loss = own.find(has_a_length).filter(|_| worst.code == Code::SingleReplica)?;
+        return Some(words::sentences(&downtime::clauses([&Downtime::of(loss)])));
     }
     let all = of_first_line(doc, worst);
     let names = Vec::from_iter(all.iter().map(|loss| loss.name.clone()));

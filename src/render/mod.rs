@@ -32,6 +32,7 @@ pub mod markdown;
 pub mod models;
 pub mod names;
 mod next_node;
+mod outages;
 pub mod page;
 pub mod placement;
 pub mod plan_script;

@@ -26,7 +26,7 @@ const IN_FULL: usize = 3;
 pub const TO_DO: &str = "To do";
 
 /// Label of the recommended action's outcome.
-pub const RESULT: &str = "Result";
+pub const RESULT: &str = "Then";
 
 /// A command's result that can be rendered in the supported output formats.
 pub trait Report: Serialize {

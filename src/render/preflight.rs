@@ -16,7 +16,7 @@ use crate::document::words::{self, NAMED, some_of};
 use crate::render::page::{self, Block, Item, Page, Prose, Report};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
-use crate::render::{evictions, first_lines, losses, models, next_node, terminal, ways};
+use crate::render::{evictions, first_lines, losses, models, next_node, outages, terminal, ways};
 
 /// Limits on what a page shows below the headline and its commands, which are always included.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -27,19 +27,23 @@ struct Detail {
     findings: usize,
     /// Number of rows in the pod table. 0 omits all tables.
     rows: usize,
+    /// Number of rows in the table of outages.
+    outages: usize,
 }
 
-const WIDE: Detail = Detail { in_full: usize::MAX, findings: usize::MAX, rows: usize::MAX };
-const LEAST: Detail = Detail { in_full: 0, findings: 0, rows: 0 };
+const WIDE: Detail =
+    Detail { in_full: usize::MAX, findings: usize::MAX, rows: usize::MAX, outages: usize::MAX };
+const LEAST: Detail = Detail { in_full: 0, findings: 0, rows: 0, outages: 0 };
 
 /// Detail levels in decreasing order. The first one that fits on one screen is used.
-const LESS_AND_LESS: [Detail; 6] = [
-    Detail { in_full: 3, findings: 8, rows: 10 },
-    Detail { in_full: 1, findings: 5, rows: 10 },
-    Detail { in_full: 1, findings: 4, rows: 3 },
-    Detail { in_full: 1, findings: 3, rows: 0 },
-    Detail { in_full: 1, findings: 1, rows: 0 },
-    Detail { in_full: 0, findings: 1, rows: 0 },
+const LESS_AND_LESS: [Detail; 7] = [
+    Detail { in_full: 3, findings: 8, rows: 10, outages: 10 },
+    Detail { in_full: 1, findings: 5, rows: 10, outages: 10 },
+    Detail { in_full: 1, findings: 4, rows: 3, outages: 8 },
+    Detail { in_full: 1, findings: 3, rows: 0, outages: 5 },
+    Detail { in_full: 1, findings: 1, rows: 0, outages: 3 },
+    Detail { in_full: 0, findings: 1, rows: 0, outages: 3 },
+    Detail { in_full: 0, findings: 1, rows: 0, outages: 0 },
 ];
 
 impl Report for DrainPreflight {
@@ -98,6 +102,7 @@ fn page(doc: &DrainPreflight, detail: Detail) -> Page {
     let label = changed.then(|| Prose::text("Without these commands:").into());
     let items = (!items.is_empty()).then_some(Block::Findings(items));
     page.section("Findings", label.into_iter().chain(items).chain(rest.map(Block::from)));
+    page.section("Outages", outages::blocks(doc, detail.outages));
     if let Some(fix) = fix.filter(|_| !wide) {
         page.fix_on_top(fix);
     }
@@ -138,7 +143,10 @@ fn entries(doc: &DrainPreflight, said: &str, detail: Detail) -> (Vec<Item>, Opti
     let mut others = Vec::from_iter(doc.findings.iter().filter(|finding| Some(*finding) != lead));
     // The first of several similar findings represents them all, so put the worst loss first.
     others.sort_by_key(|finding| {
-        (Reverse(finding.severity), doc.losses.iter().position(|loss| loss.is(finding)))
+        (
+            Reverse((finding.severity, finding.rank())),
+            doc.losses.iter().position(|loss| loss.is(finding)),
+        )
     });
     let news = lead.into_iter().chain(others).filter(|finding| is_news(doc, finding, said));
     let mut items = page::items(news.collect(), said, false);
@@ -146,7 +154,13 @@ fn entries(doc: &DrainPreflight, said: &str, detail: Detail) -> (Vec<Item>, Opti
     let leads = |item: &Item| {
         lead.is_some_and(|lead| (lead.code, lead.severity) == (item.code, item.severity))
     };
-    items.sort_by_key(|item| (!leads(item), Reverse(item.severity), item.accepted));
+    let harm = |item: &Item| {
+        let alike = |it: &&Finding| (it.code, it.severity) == (item.code, item.severity);
+        doc.findings.iter().filter(alike).map(|finding| finding.harm.class).max()
+    };
+    items.sort_by_cached_key(|item| {
+        (!leads(item), Reverse(item.severity), item.accepted, Reverse(harm(item)))
+    });
     let rest = items.split_off(items.len().min(detail.findings));
     for (place, item) in items.iter_mut().enumerate() {
         if words::says(said, &item.message) {

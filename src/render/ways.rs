@@ -1,8 +1,11 @@
 //! Renders remediation plans as text and as a shell script.
 
 use crate::document::action::Command;
+use crate::document::codes::Code;
+use crate::document::downtime::Downtime;
 use crate::document::finding::{Certainty, Finding, Helps};
 use crate::document::hindrance::Hindrance;
+use crate::document::outcome::DrainOutcome;
 use crate::document::plan::MAX_LISTED_COMMANDS;
 use crate::document::plan::{FewerReplicas, Way, plain, what_to_do};
 use crate::document::preflight::DrainPreflight;
@@ -25,7 +28,7 @@ pub fn to_do(doc: &DrainPreflight, way: &Way) -> String {
             format!("if the machine is lost, run `{delete}`. Otherwise restart its kubelet, or ")
         }
         (.., Some(instead)) if way.as_it_is => format!("{instead}. Or "),
-        _ => String::new(),
+        _ => unavoided(doc, way).unwrap_or_default(),
     };
     // Skip the uncordon, which is already among the plan's commands.
     let later = remedies.find(|remedy| {
@@ -43,6 +46,18 @@ pub fn to_do(doc: &DrainPreflight, way: &Way) -> String {
         ""
     };
     format!("{first}{}.{last}{save}", what_to_do(way))
+}
+
+/// Returns the start of the "To do" text if the plan does nothing about the worst outage.
+fn unavoided(doc: &DrainPreflight, way: &Way) -> Option<String> {
+    let finishes = doc.drain.outcome == DrainOutcome::Finishes && !way.as_it_is;
+    let worst = doc.worst().filter(|_| finishes && doc.drain.certainty == Certainty::Certain)?;
+    if worst.code == Code::LocalData {
+        return Some(format!("{}. For the other workloads, ", worst.remedy.alone()));
+    }
+    let now = Downtime::of(doc.losses.iter().find(|loss| loss.is(worst) && loss.is_down())?);
+    let stays = way.downtime.iter().any(|down| down.what == now.what && down.length >= now.length);
+    stays.then(|| format!("no command keeps {} up. For the other workloads, ", now.name))
 }
 
 /// Returns the start of the "To do" text if something is already broken and needs repair first.
@@ -185,8 +200,8 @@ pub fn permanent(way: &Way) -> Option<Block> {
 
 /// Lists the downtime that remains with a plan. Empty unless `wide` is set.
 pub fn goes_down(way: &Way, wide: bool) -> impl Iterator<Item = Block> {
-    way.downtime
-        .iter()
+    downtime::by_harm(&way.downtime)
+        .into_iter()
         .filter(move |_| wide)
         .map(|down| Prose::text(format!("{down}.")).deeper(1).into())
 }

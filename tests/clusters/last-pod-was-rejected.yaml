@@ -4,7 +4,7 @@ namespaces: [app]
 cases:
   the replacement is rejected, too:
     {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, findings: [replacement-not-created, pdb-blocks-drain],
-     document: {/headline/todo: "repair what rejects new pods of web, then check again. If that cannot wait, let PDB web allow 2 evictions, then drain (2 commands below). Result: it finishes, but web has no Ready pod even after you uncordon the node."}}
+     document: {/headline/todo: "repair what rejects new pods of web, then check again. If that cannot wait, let PDB web allow 2 evictions, then drain (2 commands below). Then: it finishes, but web has no Ready pod even after you uncordon the node."}}
   a service account that was missing is there by now:
     {ask: [n4], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-created]}
   unless that was not read:

@@ -6,6 +6,7 @@
 
 use crate::document::codes::Code;
 use crate::document::finding::*;
+use crate::document::harm::Harm;
 use crate::document::header::*;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::*;
@@ -35,6 +36,7 @@ fn finding(code: Code, severity: Severity, object: ObjectRef, message: &str) -> 
         remedy: Remedy::default(),
         otherwise: Vec::new(),
         stays_up: false,
+        harm: Harm::UNRATED,
         accepted: false,
         location: None,
         values_key: None,

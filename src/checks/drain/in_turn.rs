@@ -270,6 +270,8 @@ mod tests {
             wanted: 2,
             lowest: 0,
             always_down: true,
+            downtime_seconds: None,
+            impact: Default::default(),
             after: Span::default(),
             after_uncordon: Span { least: ready, most: ready },
             gated: false,

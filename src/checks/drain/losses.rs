@@ -10,6 +10,7 @@ use crate::simulation::state::Progress;
 use crate::simulation::trace::{FinalState, Trace};
 
 use super::remaining::{left, left_ready, untouched};
+use super::{Context, leaders, outages};
 
 /// Maximum number of nodes for which node loads are reported.
 const PICTURED: usize = 100;
@@ -18,7 +19,8 @@ const PICTURED: usize = 100;
 const RESOURCES: [&str; 2] = ["cpu", "memory"];
 
 /// Returns the workloads that lose Ready pods, temporarily or not, sorted by fewest pods left.
-pub fn workloads(trace: &Trace<'_>) -> Vec<WorkloadLoss> {
+pub fn workloads(context: &Context<'_>) -> Vec<WorkloadLoss> {
+    let (trace, leaders) = (context.trace, leaders::leaders(context));
     let model = &trace.model;
     let mut found = Vec::new();
     for (index, entry) in model.workloads.with_ids() {
@@ -47,7 +49,7 @@ pub fn workloads(trace: &Trace<'_>) -> Vec<WorkloadLoss> {
         if lowest > 0 && after.least >= entry.ready_before && !few {
             continue;
         }
-        found.push(WorkloadLoss {
+        let mut loss = WorkloadLoss {
             kind: entry.key.kind.clone(),
             namespace: entry.key.namespace.clone(),
             name: entry.key.name.clone(),
@@ -55,6 +57,8 @@ pub fn workloads(trace: &Trace<'_>) -> Vec<WorkloadLoss> {
             wanted,
             lowest,
             always_down: trace.final_states.iter().all(|end| end.workload_lows[index].certain == 0),
+            downtime_seconds: None,
+            impact: outages::impact(context, index),
             after,
             after_uncordon: match after.least < entry.ready_before {
                 true => after_uncordon(trace, index),
@@ -62,7 +66,9 @@ pub fn workloads(trace: &Trace<'_>) -> Vec<WorkloadLoss> {
             },
             gated: waits_for_kueue(trace, index),
             stops: serving::part(model.snapshot, &entry.key).map(Part::stops),
-        });
+        };
+        loss.downtime_seconds = outages::downtime(context, index, &loss, &leaders);
+        found.push(loss);
     }
     found.sort_by(|a, b| {
         (a.after.least, a.after.most, a.lowest, &a.namespace, &a.name).cmp(&(

@@ -30,6 +30,7 @@ mod more_replicas;
 pub mod nodes;
 pub mod one_by_one;
 pub mod operators;
+mod outages;
 pub mod pods;
 pub mod preemption;
 pub mod preflight;

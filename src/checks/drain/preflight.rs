@@ -28,7 +28,7 @@ use crate::simulation::trace::{self, Trace};
 
 use super::ending::{blame_for_the_drain, drain_result};
 use super::rows::{merged_rows, rows, worst_action};
-use super::{CHECKS, Context, after, leaders, losses, models, serving};
+use super::{CHECKS, Context, after, leaders, losses, models, outages, serving};
 
 /// The drain to assess.
 #[derive(Clone, Debug)]
@@ -184,6 +184,9 @@ pub fn judge_in_short(before: &Before<'_>, found: &Found<'_>, request: &Request)
 impl Judged {
     /// Runs the checks on each trace, one per set of assumptions, and combines the results.
     fn new(traces: &[Trace<'_>], found: &Found<'_>, request: &Request) -> Self {
+        // The last trace assumes the worst about what is unknown.
+        let last = &traces[traces.len() - 1];
+        let mut losses = losses::workloads(&context(last, found, request));
         let parts: Vec<Vec<Finding>> = traces
             .iter()
             .map(|trace| {
@@ -191,6 +194,7 @@ impl Judged {
                 let mut findings: Vec<Finding> =
                     CHECKS.iter().copied().flatten().flat_map(|check| check(&context)).collect();
                 blame_for_the_drain(trace, &mut findings);
+                outages::rate(&mut findings, &losses, request.max_downtime);
                 acceptance::mark(trace.model.snapshot, &request.accept, &mut findings);
                 findings
             })
@@ -217,7 +221,8 @@ impl Judged {
         let told = Told::of(&gaps, differ);
         let about = object("Node", "", request.nodes.first().map_or("", String::as_str));
         findings.extend(unknowns(&told, &about, &request.kubectl));
-        let last = &traces[traces.len() - 1];
+        outages::mark_lost_data(&mut losses, &findings);
+        WorkloadLoss::sort(&mut losses);
         acceptance::mark(last.model.snapshot, &request.accept, &mut findings);
         sort(&mut findings);
         // The first trace assumes that everything unknown is harmless.
@@ -236,7 +241,7 @@ impl Judged {
             not_assessed: Told::entries(&told),
             provided,
             gone: last.model.candidates.ids().filter(goes).count(),
-            losses: losses::workloads(last),
+            losses,
             pending: losses::pending_pods(last),
         }
     }

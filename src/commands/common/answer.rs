@@ -4,6 +4,7 @@
 use std::path::Path;
 
 use crate::checks::assessed::Request;
+use crate::checks::drain::ending::CAUSES;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::files;
 use crate::cluster::input_error::InputError;
@@ -199,9 +200,12 @@ pub fn exit(verdict: Verdict, fail_on: Option<FailOn>) -> u8 {
 /// else is unknown, so the findings decide whether a blocked drain can be ruled out.
 fn blocked_exit(blocked: bool, verdict: Verdict, findings: Option<&[Finding]>) -> u8 {
     let mut findings = findings.into_iter().flatten();
+    let causes =
+        findings.clone().filter(|it| CAUSES.contains(&it.code) && it.severity > Severity::Info);
+    let all_accepted = causes.map(|cause| cause.accepted).min() == Some(true);
     match verdict {
         Verdict::Unknown => 3,
-        _ if blocked => 1,
+        Verdict::AtRisk | Verdict::Unsafe if blocked && !all_accepted => 1,
         _ if findings.any(|finding| finding.severity == Severity::Unknown) => 3,
         _ => 0,
     }

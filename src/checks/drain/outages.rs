@@ -1,0 +1,207 @@
+//! Estimates how long each outage lasts, rates the findings by harm, and applies `--max-downtime`.
+
+use std::time::Duration;
+
+use crate::catalog::operators;
+use crate::checks::object;
+use crate::cluster::objects::Pod;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::harm::{Harm, HarmClass};
+use crate::document::preflight::{Impact, WorkloadLoss};
+use crate::document::seconds::Seconds;
+use crate::kubernetes::{scheduling, startup};
+use crate::simulation::ids::{BackendId, WorkloadId};
+
+use super::ending::CAUSES;
+use super::leaders::Leader;
+use super::{Context, serving};
+
+/// The wait until a volume is detached from a healthy node. The cluster keeps no record of it. The
+/// time to attach it is already part of a pod's start.
+const DETACH: Seconds = Seconds::new(0, 30);
+
+/// Values of the label `k8s-app` on cluster DNS pods
+/// (`cmd/kubeadm/app/phases/addons/dns/manifests.go`, and CoreDNS's chart).
+const DNS: [&str; 2] = ["kube-dns", "coredns"];
+
+/// Codes of the findings that report a workload's loss of Ready pods.
+const OF_A_LOSS: [Code; 9] = [
+    Code::SingleReplica,
+    Code::LeaderWithoutStandby,
+    Code::ReplacementPending,
+    Code::GpuCapacityShort,
+    Code::VolumePinned,
+    Code::ReplacementNotCreated,
+    Code::ReplacementNotRunning,
+    Code::ReplacementGated,
+    Code::ReplicaNeverReady,
+];
+
+/// Returns the pods of a workload that the drain may remove.
+fn evicted<'a>(context: &Context<'a>, workload: WorkloadId) -> impl Iterator<Item = &'a Pod> {
+    let model = &context.trace.model;
+    let members = model.workloads[workload].members.iter();
+    members.filter(|id| context.leaves(**id)).map(|id| model.candidates[*id].pod)
+}
+
+/// Collects what makes the outage of a workload worse than its duration says.
+pub(super) fn impact(context: &Context<'_>, workload: WorkloadId) -> Impact {
+    let model = &context.trace.model;
+    let members = &model.workloads[workload].members;
+    let backends = Vec::from_iter(
+        model.backends.ids_where(|it| it.candidates.iter().any(|pod| members.contains(pod))),
+    );
+    let is_called = |id: &BackendId| {
+        model.hooks.iter().any(|hook| hook.backend == Some(*id))
+            || model.apis.iter().any(|(_, backend)| backend == id)
+            || model.conversions.iter().any(|(_, backend)| backend == id)
+    };
+    let is_dns =
+        |pod: &Pod| pod.metadata.labels.text("k8s-app").is_some_and(|it| DNS.contains(&it));
+    let services = backends.iter().map(|id| &model.backends[*id]);
+    Impact {
+        is_dependency: backends.iter().any(is_called) || evicted(context, workload).any(is_dns),
+        services: services.map(|it| object("Service", &it.namespace, &it.name)).collect(),
+        ready_once: evicted(context, workload)
+            .find_map(|pod| operators::of_pod(context.snapshot, pod)?.ready_once()),
+        loses_data: false,
+    }
+}
+
+/// Estimates how long the workload has no Ready pod. Returns `None` if it stays up, if the outage
+/// may not end by itself, or if the cluster has no evidence.
+pub(super) fn downtime(
+    context: &Context<'_>,
+    workload: WorkloadId,
+    loss: &WorkloadLoss,
+    leaders: &[Leader],
+) -> Option<Seconds> {
+    if !loss.recovers_by_itself() || waits_for_a_webhook(context, workload) {
+        return None;
+    }
+    let model = &context.trace.model;
+    let entry = &model.workloads[workload];
+    let members = entry.members.iter().map(|id| model.candidates[*id].pod);
+    let start = Seconds::from(startup::estimate(members.chain(entry.staying.iter().copied()))?);
+    let detaches = evicted(context, workload).any(|pod| has_attached_volume(context, pod));
+    // A ReplicaSet replaces a pod as soon as it is terminating, but that pod still holds its volume
+    // and counts against quotas.
+    let overlaps = matches!(loss.kind.as_str(), "Deployment" | "ReplicaSet")
+        && !detaches
+        && context.snapshot.quotas.seen_in(&loss.namespace).is_empty();
+    let own = evicted(context, workload).filter(|_| !overlaps);
+    // A replacement that preempts other pods waits until they have ended.
+    let victims = model.candidates.with_ids().filter(|(id, it)| it.victim && context.leaves(*id));
+    let ending = own.chain(victims.map(|(_, victim)| victim.pod));
+    let shutdown = ending.map(|pod| startup::shutdown(&pod.spec)).max().unwrap_or(0);
+    // Unless the old leader releases its lease, a new pod waits a whole lease duration from when it
+    // first sees it (`k8s.io/client-go/tools/leaderelection/leaderelection.go`, tryAcquireOrRenew).
+    let led = leaders.iter().filter(|it| model.candidates[it.candidate].workload == Some(workload));
+    let lease = led.map(|leader| leader.row.gap_seconds[1]).max().unwrap_or(0);
+    let waits = Seconds::new(0, shutdown.saturating_add(lease));
+    let total = start + waits + if detaches { DETACH } else { Seconds::default() };
+    Some(if loss.always_down { total } else { Seconds::new(0, total.most) })
+}
+
+/// Returns whether a webhook that the replacement must pass goes down too. Controllers then retry
+/// with an exponential backoff, so the delay cannot be estimated.
+fn waits_for_a_webhook(context: &Context<'_>, workload: WorkloadId) -> bool {
+    let model = &context.trace.model;
+    let starts = model.controllers_of(workload).map(|controller| &controller.start);
+    let calls = starts.flat_map(|start| [&start.creation, &start.binding, &start.status]);
+    let hooks = calls.flat_map(|call| &call.webhooks);
+    let mut backends = hooks.filter_map(|(hook, _)| model.hooks[*hook].backend);
+    backends.any(|backend| serving::loss(context.trace, backend).is_some())
+}
+
+fn has_attached_volume(context: &Context<'_>, pod: &Pod) -> bool {
+    let snapshot = context.snapshot;
+    let sources = pod.spec.volumes.iter().filter_map(|it| it.persistent_volume_claim.as_ref());
+    let claims =
+        sources.filter_map(|it| snapshot.claims.find(&pod.metadata.namespace, &it.claim_name));
+    claims.filter_map(|claim| scheduling::single_node(snapshot, claim)).any(|single| {
+        let name = Some(single.volume.metadata.name.as_str());
+        snapshot.volume_attachments.all().map_or(true, |attachments| {
+            attachments.iter().any(|it| it.spec.source.persistent_volume_name.as_deref() == name)
+        })
+    })
+}
+
+/// Gives each finding its harm and its duration, and lowers the outages within `max_downtime` to
+/// `info`.
+pub(super) fn rate(findings: &mut [Finding], losses: &[WorkloadLoss], limit: Option<Duration>) {
+    for finding in findings {
+        let concerned = Vec::from_iter(losses.iter().filter(|loss| concerns(finding, loss)));
+        let worst = concerned.iter().copied().max_by_key(|loss| loss.outage_harm());
+        finding.harm = harm(finding, worst);
+        let Some(worst) = worst.filter(|loss| loss.is_down()) else { continue };
+        add_duration(finding, worst);
+        if matches!(finding.code, Code::SingleReplica | Code::LeaderWithoutStandby)
+            && finding.severity == Severity::AtRisk
+            && concerned.iter().all(|loss| is_tolerable(loss, limit))
+        {
+            finding.severity = Severity::Info;
+            finding.evidence.push("the outage ends within --max-downtime".to_owned());
+        }
+    }
+}
+
+/// Returns whether the finding reports the loss, or the outage of a Service that it causes.
+fn concerns(finding: &Finding, loss: &WorkloadLoss) -> bool {
+    OF_A_LOSS.contains(&finding.code) && loss.is(finding)
+        || loss.impact.services.contains(&finding.object)
+}
+
+fn harm(finding: &Finding, loss: Option<&WorkloadLoss>) -> Harm {
+    let is_certain = finding.certainty == Certainty::Certain;
+    let class = match (finding.code, loss) {
+        (Code::LocalData | Code::UnmanagedPod | Code::OrphanedPod, _) => HarmClass::DataLoss,
+        (code, _) if CAUSES.contains(&code) => HarmClass::NeedsAction,
+        (Code::JobInterrupted, _) if is_certain => HarmClass::NeedsAction,
+        // If the pod was its workload's last, the finding about the workload reports that.
+        (Code::ReplicaNeverReady, None) if finding.object.kind == "Pod" => HarmClass::Degraded,
+        (_, Some(loss)) => return loss.outage_harm(),
+        (_, None) => return finding.harm,
+    };
+    Harm { class, downtime: None }
+}
+
+/// Adds the duration to the findings that report an outage until a replacement is Ready.
+fn add_duration(finding: &mut Finding, loss: &WorkloadLoss) {
+    let of_workload = matches!(finding.code, Code::SingleReplica | Code::LeaderWithoutStandby);
+    let of_service = finding.object.kind == "Service";
+    match (loss.downtime_seconds, loss.impact.ready_once) {
+        (Some(seconds), _) if of_workload || of_service => {
+            finding.message.push_str(&format!(" ({})", seconds.about()));
+        }
+        (_, Some(once)) if of_workload && loss.after.least > 0 => {
+            finding.message.push_str(&format!(", which is only once {once}"));
+        }
+        (None, None) if of_workload && loss.recovers_by_itself() => {
+            finding.evidence.push("the duration of the outage is unknown".to_owned());
+        }
+        _ => {}
+    }
+}
+
+/// Returns whether a short outage is all that happens to the workload.
+fn is_tolerable(loss: &WorkloadLoss, limit: Option<Duration>) -> bool {
+    let may_have_a_quorum = loss.kind == "StatefulSet" && loss.wanted >= 3;
+    loss.downtime_seconds.is_some_and(|seconds| seconds.within(limit))
+        && loss.after.least >= loss.before.min(2)
+        && !may_have_a_quorum
+        // GPUStack's components serve models again only some time after they are Ready.
+        && loss.stops.is_none()
+}
+
+/// Marks the workloads that lose data.
+pub(super) fn mark_lost_data(losses: &mut [WorkloadLoss], findings: &[Finding]) {
+    let lost =
+        findings.iter().filter(|it| it.code == Code::LocalData && it.severity > Severity::Info);
+    for finding in lost {
+        for loss in losses.iter_mut().filter(|loss| loss.is(finding)) {
+            loss.impact.loses_data = true;
+        }
+    }
+}

@@ -1,0 +1,61 @@
+//! Renders the table of the workloads that a drain takes down, worst first.
+
+use crate::document::downtime::Downtime;
+use crate::document::finding::Severity;
+use crate::document::preflight::{DrainPreflight, WorkloadLoss};
+use crate::document::words::{agreeing, counted};
+use crate::render::page::{Block, Prose};
+use crate::render::style::Tint;
+use crate::render::table::{Cell, Table};
+
+/// Builds a table with at most `rows` outages, and a line that counts the rest.
+pub fn blocks(doc: &DrainPreflight, rows: usize) -> Vec<Block> {
+    let down = Vec::from_iter(doc.losses.iter().filter(|loss| loss.is_down()));
+    // The headline says all about a single outage. With unread data, the losses are a worst case.
+    if rows == 0 || down.len() < 2 || doc.header.provided.is_some() {
+        return Vec::new();
+    }
+    // One more row takes no more room than counting it.
+    let (shown, rest) = down.split_at(if down.len() - 1 <= rows { down.len() } else { rows });
+    let mut table = Table::new(&["WORKLOAD", "DOWN FOR", "AVOIDABLE"], 2);
+    for loss in shown {
+        let counts = doc.findings.iter().any(|finding| finding.counts() && loss.is(finding));
+        let cells = vec![
+            Cell::new(format!("{}/{}", loss.namespace, loss.name)),
+            Cell::new(down_for(loss)).tinted(counts.then_some(Tint::Risk)),
+            Cell::new(avoidable(doc, loss)),
+        ];
+        table.push(cells, Vec::new());
+    }
+    let more = (!rest.is_empty()).then(|| {
+        let go = agreeing(rest.len(), "goes", "go");
+        let may = if rest.iter().all(|loss| loss.always_down) { go } else { "may go" };
+        Prose::text(format!(
+            "{} {may} down: -o wide lists all.",
+            counted(rest.len(), "more workload")
+        ))
+    });
+    std::iter::once(table.into()).chain(more.map(Block::from)).collect()
+}
+
+fn down_for(loss: &WorkloadLoss) -> String {
+    let length = Downtime::of(loss).short_length().unwrap_or_else(|| "unknown".to_owned());
+    let possible = if loss.always_down { "" } else { " (possible)" };
+    let data = if loss.impact.loses_data { ", loses data" } else { "" };
+    format!("{length}{possible}{data}")
+}
+
+/// Says whether the advised commands avoid the outage.
+fn avoidable(doc: &DrainPreflight, loss: &WorkloadLoss) -> &'static str {
+    let Some(way) = doc.ways.first().filter(|way| !way.as_it_is) else { return "-" };
+    let what = Downtime::of(loss).what;
+    if way.downtime.iter().all(|down| down.what != what) {
+        return "yes";
+    }
+    let findings = doc.findings.iter().filter(|finding| loss.is(finding));
+    match findings.map(|it| (it.counts(), it.severity > Severity::Info)).max() {
+        Some((true, _)) => "no",
+        Some((false, true)) => "accepted",
+        _ => "tolerated",
+    }
+}
