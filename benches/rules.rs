@@ -1,4 +1,4 @@
-//! What the rules take on a cluster of 5,000 nodes, and the linter on a long values file: `cargo
+//! Benchmarks the rules on a cluster of 5,000 nodes, and the linter on a long values file: `cargo
 //! bench --bench rules`.
 
 #![allow(clippy::unwrap_used)]
@@ -24,7 +24,7 @@ fn main() {
     divan::main();
 }
 
-/// Nodes in three zones, with 30 pods on the first one that are kept apart by the host name.
+/// Builds a cluster with three zones. The first node runs 30 pods that are spread by hostname.
 fn cluster(nodes: usize) -> Snapshot {
     let mut snapshot = Snapshot::default();
     for kind in Kind::ALL {
@@ -73,7 +73,7 @@ fn pod(index: usize, node: &str) -> Value {
     })
 }
 
-/// A drain of 30 pods played to its end.
+/// Simulates a drain of 30 pods to completion.
 #[divan::bench(args = [500, 5000], sample_count = 10)]
 fn fixpoint(bencher: Bencher<'_, '_>, nodes: usize) {
     let snapshot = cluster(nodes);
@@ -87,7 +87,7 @@ fn fixpoint(bencher: Bencher<'_, '_>, nodes: usize) {
     });
 }
 
-/// Where one pod with a hard spread may land.
+/// Filters the nodes for one pod with a `DoNotSchedule` spread constraint.
 #[divan::bench(args = [500, 5000])]
 fn spread(bencher: Bencher<'_, '_>, nodes: usize) {
     let snapshot = cluster(nodes);
@@ -101,7 +101,7 @@ fn spread(bencher: Bencher<'_, '_>, nodes: usize) {
     bencher.bench_local(|| decide(black_box(&placement), &incoming).len());
 }
 
-/// 1,000 pods from JSON text, each as an API server sends it.
+/// Decodes 1,000 pods from the JSON that an API server sends.
 #[divan::bench]
 fn decoding(bencher: Bencher<'_, '_>) {
     let texts: Vec<String> =
@@ -117,7 +117,7 @@ fn decoding(bencher: Bencher<'_, '_>) {
         });
 }
 
-/// Reads and checks a values file of so many lines.
+/// Reads and lints a values file with `lines` lines.
 #[divan::bench(args = [1000, 10_000])]
 fn values(bencher: Bencher<'_, '_>, lines: usize) {
     let flags: String = (2..lines).map(|line| format!("    - --flag-{line}=value\n")).collect();

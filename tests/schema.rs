@@ -51,7 +51,7 @@ fn example() -> Snapshot {
     files::read(&[file], true).unwrap()
 }
 
-/// The documents of the views, by their schema, as an example gives them.
+/// Returns the documents of the views for the examples, each with the name of its schema.
 fn views() -> Vec<(&'static str, Value)> {
     let cluster = example();
     let Found::One(install) = install::find(&cluster, None, None) else { panic!("no install") };
@@ -71,7 +71,7 @@ fn views() -> Vec<(&'static str, Value)> {
     ]
 }
 
-/// Each node of a cluster in files that hold not all.
+/// Returns the `--each` document for `files`, read without `--complete`.
 fn each(files: &[&str]) -> Value {
     let files: Vec<_> = files
         .iter()

@@ -1,4 +1,5 @@
-//! Any file: read, and what can be read goes through every rule, as a snapshot too.
+//! Fuzzes the file reader. Input that parses also goes through a snapshot round trip and every
+//! check.
 #![no_main]
 
 use std::path::PathBuf;
@@ -21,7 +22,7 @@ fuzz_target!(|bytes: &[u8]| {
     std::fs::write(&file, bytes).expect("a file");
     let complete = bytes.len() % 2 == 0;
     let Ok(snapshot) = files::read(&[file], complete) else { return };
-    // Written and read again, it is the same.
+    // Writing, reading and writing the snapshot again must give the same bytes.
     let mut written = Vec::new();
     files::write(&snapshot, &mut written).expect("memory");
     let again = scratch("again");

@@ -1,4 +1,5 @@
-//! Quantities, selectors, times, holder identities: text that clusters and people give.
+//! Fuzzes the parsers of text from clusters and users: quantities, selectors and Lease holder
+//! identities. Also checks that text is escaped for the terminal.
 #![no_main]
 
 use gpustack_ha::kubernetes::{leases, selectors};

@@ -1,6 +1,6 @@
-//! Ordinary busy clusters: many small workloads of several teams, with budgets, spreads and
-//! anti-affinities as people write them, on nodes that were fuller before, so that the free room
-//! lies unevenly.
+//! Generates realistic busy clusters: many small workloads of several teams, with typical PDBs,
+//! topology spread and anti-affinity. The nodes are overfilled first and workloads are then
+//! removed, so that free capacity is uneven.
 
 use std::fmt::Write as _;
 use std::io::{self, Write};
@@ -9,26 +9,26 @@ use fastrand::Rng;
 use serde_json::{Value, json};
 
 const ZONES: usize = 3;
-/// Thousandths of a core that a node has.
+/// CPU of each node, in millicores.
 const CORES: u32 = 16_000;
-/// The same that its DaemonSet pods ask for, each.
+/// CPU request of each DaemonSet pod, in millicores.
 const AGENT: u32 = 100;
 const AGENTS: [&str; 4] = ["network", "proxy", "logs", "disks"];
-/// Workloads in a row that find no room before the cluster is full.
+/// The cluster counts as full once this many workloads in a row do not fit.
 const MISSES: usize = 300;
 
-/// What sets clusters apart.
+/// The parameters of a generated cluster.
 #[derive(Clone, Copy, Debug)]
 pub struct Busy {
-    /// How many nodes it has: `node-0000` and on.
+    /// Number of nodes, named from `node-0000` up.
     pub nodes: usize,
-    /// Percent of all cores that pods ask for.
+    /// Percentage of the total CPU that pods request.
     pub full: u32,
-    /// Another seed is another cluster.
+    /// Seed of the random generator.
     pub seed: u64,
 }
 
-/// What keeps the pods of a workload apart.
+/// The constraint that keeps the pods of a workload apart.
 #[derive(Clone, Copy)]
 enum Apart {
     Nothing,
@@ -43,14 +43,14 @@ struct Workload {
     stateful: bool,
     cores: u32,
     apart: Apart,
-    /// Field and number of a budget.
+    /// The PDB, as its field (`minAvailable` or `maxUnavailable`) and value.
     budget: Option<(&'static str, usize)>,
     /// The node of each pod.
     on: Vec<usize>,
 }
 
 impl Busy {
-    /// Writes it as `kubectl get … -A -o json` does.
+    /// Writes the cluster in the format of `kubectl get … -A -o json`.
     pub fn write(self, out: impl Write) -> io::Result<()> {
         let classes = ["system-node-critical", "system-cluster-critical"].map(|class| {
             let body = json!({"value": 2_000_000_000});
@@ -115,22 +115,22 @@ impl Busy {
     }
 }
 
-/// One namespace of Deployments that each have a single pod, which requests nothing.
+/// A cluster with one namespace of single-replica Deployments that request no resources.
 #[derive(Clone, Copy, Debug)]
 pub struct Singles {
     pub nodes: usize,
-    /// Pods on each of these nodes, which take 110.
+    /// Number of pods on each node. A node holds at most 110.
     pub on_each: usize,
     pub pending: usize,
-    /// Further nodes that are empty and cordoned.
+    /// Number of additional nodes, which are empty and cordoned.
     pub cordoned: usize,
 }
 
 impl Singles {
-    /// Full nodes, and almost as many pods that wait for one.
+    /// Full nodes, with almost as many Pending pods as running ones.
     pub const CROWDED: Self = Self { nodes: 4, on_each: 110, pending: 400, cordoned: 3 };
 
-    /// Writes it as `kubectl get … -A -o json` does.
+    /// Writes the cluster in the format of `kubectl get … -A -o json`.
     pub fn write(self, out: impl Write) -> io::Result<()> {
         let mut nodes = Vec::from_iter((0..self.nodes + self.cordoned).map(node));
         for node in &mut nodes[self.nodes..] {
@@ -217,8 +217,8 @@ impl Workload {
         u64::from(self.cores) * self.on.len() as u64
     }
 
-    /// Puts each pod on a node of its own, zone after zone: of a few nodes the emptiest. False
-    /// where one finds none.
+    /// Places each pod on a different node, rotating through the zones and choosing the emptiest of
+    /// a few random nodes. Returns false if a pod does not fit.
     fn place(&mut self, free: &mut [u32], rng: &mut Rng) -> bool {
         let first = rng.usize(..ZONES);
         let mut on = Vec::new();
@@ -295,7 +295,6 @@ impl Workload {
     }
 }
 
-/// The name of a node.
 pub fn node_name(index: usize) -> String {
     format!("node-{index:04}")
 }

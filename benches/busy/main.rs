@@ -1,9 +1,9 @@
-//! What answers take on ordinary busy clusters: `cargo bench --bench busy`.
+//! Measures commands on realistic busy clusters: `cargo bench --bench busy`.
 //!
-//! Prints one table: the processor time of each question, reading its file included, the same with
-//! `-o name`, which searches for no way out, and how many answers are `unknown`. `-- drain each` asks
-//! these rows alone; `-- write NODES FULL SEED` prints a cluster, FULL percent full, for commands by
-//! hand.
+//! Prints one table with the CPU time of each command (including reading its file), the time with
+//! `-o name` (which skips the search for a fix), and the number of `unknown` verdicts. `-- drain
+//! each` runs only the named rows. `-- write NODES FULL SEED` prints a cluster that is FULL percent
+//! full, for manual testing.
 
 #![allow(clippy::unwrap_used)]
 
@@ -23,12 +23,12 @@ use wait4::Wait4;
 const TOOL: &str = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
 const EXAMPLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/high-availability.yaml");
 
-/// Clusters of which one node is drained, each of another seed.
+/// Number of clusters in the single-node drain benchmark. Each has its own seed.
 const DRAINS: usize = 100;
 const NODES: [usize; 7] = [10, 20, 30, 50, 100, 200, 300];
 const FULL: [u32; 6] = [50, 60, 70, 80, 90, 95];
 
-/// A question is asked again until it took so long.
+/// A command is not repeated once its runs add up to this time.
 const ENOUGH: Duration = Duration::from_secs(2);
 const TURNS: usize = 5;
 
@@ -118,7 +118,7 @@ fn file(folder: &TempDir, busy: Busy) -> PathBuf {
     path
 }
 
-/// Drains one node of each of many clusters.
+/// Measures a single-node preflight in each of `DRAINS` clusters.
 fn drains(folder: &TempDir) {
     let (mut times, mut bare, mut unanswered) = (Vec::new(), Vec::new(), 0);
     for seed in 0..DRAINS {
@@ -148,7 +148,7 @@ fn drains(folder: &TempDir) {
     print_row("drain", "the longest of them", [times[DRAINS - 1], bare[DRAINS - 1]], 0.5, "");
 }
 
-/// A row about a preflight.
+/// Measures a preflight and prints its row.
 fn row(name: &str, what: &str, words: &[&str], file: &Path, most: f64) {
     let mut document = Value::Null;
     let took = median(&mut || {
@@ -165,7 +165,7 @@ fn row(name: &str, what: &str, words: &[&str], file: &Path, most: f64) {
     print_row(name, what, [took, bare], most, &unanswered);
 }
 
-/// The time of a question with and without ways out.
+/// Returns the median CPU time of a command with and without the search for a fix.
 fn times(words: &[&str], file: &Path) -> [Duration; 2] {
     [median(&mut || ask(words, file).0), without_ways(words, file)]
 }
@@ -193,7 +193,7 @@ fn preflight(words: &[&str], file: &Path) -> (Duration, Value) {
     (took, serde_json::from_str(&answer).unwrap())
 }
 
-/// The processor time of a question, and the answer.
+/// Runs a command and returns its CPU time and output.
 fn ask(words: &[&str], file: &Path) -> (Duration, String) {
     let mut command = Command::new(TOOL);
     command.args(words).args(["--complete", "-f"]).arg(file).stdout(Stdio::piped());

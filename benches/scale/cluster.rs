@@ -1,17 +1,18 @@
-//! A made-up cluster: nodes as kubelets report them, pods of about 7 KB as API servers store them.
+//! Generates a large cluster with realistic objects: nodes as kubelets report them, and pods of
+//! about 7 KB as an API server stores them.
 
 use serde_json::{Value, json};
 
-/// How large, and what is hard about it.
+/// The size and shape of a generated cluster.
 #[derive(Clone, Copy, Debug)]
 pub struct Size {
     pub nodes: usize,
     pub pods: usize,
-    /// Whether only the last three nodes take pods: all others have a taint.
+    /// Whether only the last three nodes accept replacements, because the others are tainted.
     pub narrow: bool,
 }
 
-/// An object as it is sent, and its place.
+/// A serialized object with its namespace and name.
 pub struct Item {
     pub namespace: String,
     pub name: String,
@@ -37,10 +38,10 @@ impl List {
     }
 }
 
-/// Replicas of the Deployments, in turn.
+/// Replica counts, which the Deployments cycle through.
 const REPLICAS: [usize; 4] = [10, 3, 25, 2];
 
-/// The node that is drained: it runs, among others, what is hard to place.
+/// The node that is drained. Its pods include the ones that are hard to schedule.
 pub const DRAINED: &str = "node-00000";
 
 fn item(object: &Value) -> Item {
@@ -54,7 +55,7 @@ fn item(object: &Value) -> Item {
     }
 }
 
-/// What the API server notes about who set which field; half of what a pod takes.
+/// Returns realistic `managedFields`, which make up half the size of a pod.
 fn managed_fields() -> Value {
     let names = [
         "args",
@@ -147,7 +148,7 @@ impl App {
         ]
     }
 
-    /// A pod of it; what differs from pod to pod stands in for `@@INDEX@@` and `@@NODE@@`.
+    /// Returns the JSON of a pod, with the placeholders `@@INDEX@@`, `@@NODE@@` and `@@IP@@`.
     fn pod(&self) -> String {
         let set = format!("{}-7c9d8b6f5", self.name);
         let mut spec = self.spec();
@@ -230,8 +231,7 @@ fn node(index: usize, size: Size) -> Value {
     })
 }
 
-/// The Deployments that have a pod on the drained node and are hard to place, in place of the first
-/// three.
+/// Turns one of the first three Deployments into a hard case with a pod on the drained node.
 fn hard(index: usize, app: App) -> App {
     let selector = app.selector();
     let extra = match index {
@@ -243,12 +243,12 @@ fn hard(index: usize, app: App) -> App {
         }
         _ => json!({}),
     };
-    // The last one is all that answers a webhook.
+    // The third Deployment's single pod is the only backend of a webhook.
     let replicas = if index == 2 { 1 } else { app.replicas };
     App { replicas, extra, ..app }
 }
 
-/// Every list that the API server has.
+/// Generates all objects of the cluster, by kind.
 pub fn lists(size: Size) -> Vec<List> {
     let (mut pods, mut deployments, mut sets, mut slices) =
         (Vec::new(), Vec::new(), Vec::new(), Vec::new());
@@ -264,7 +264,7 @@ pub fn lists(size: Size) -> Vec<List> {
         let app = if number < 3 { hard(number, app) } else { app };
         let template = app.pod();
         for replica in 0..app.replicas {
-            // Pods fill the nodes in turn, but each of the first three Deployments begins on the
+            // Pods are assigned round-robin, but each of the first three Deployments starts on the
             // drained node.
             let node = if number < 3 { replica % size.nodes } else { count % size.nodes };
             let (index, node) = (format!("{count:08}"), node_name(node));
@@ -288,7 +288,7 @@ pub fn lists(size: Size) -> Vec<List> {
         ));
         number += 1;
     }
-    // As etcd keeps them.
+    // Sort by key, as etcd does.
     pods.sort_by(|a, b| (&a.namespace, &a.name).cmp(&(&b.namespace, &b.name)));
     let many = |count: usize, make: &dyn Fn(usize) -> Value| {
         (0..count).map(|index| item(&make(index))).collect::<Vec<_>>()

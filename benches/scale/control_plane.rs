@@ -1,4 +1,4 @@
-//! A real etcd and API server on loopback, with a made-up cluster in them.
+//! Runs a real etcd and API server on loopback, filled with a generated cluster.
 
 use std::io::Write;
 use std::net::TcpListener;
@@ -37,7 +37,7 @@ impl Drop for ControlPlane {
 }
 
 impl ControlPlane {
-    /// Starts both and waits until the API server has read everything.
+    /// Starts etcd and the API server, and waits until the server has loaded all objects.
     pub fn start(programs: &Path, size: Size) -> Self {
         let [storage, peers] = [(); 2].map(|()| format!("http://127.0.0.1:{}", free_port()));
         let port = free_port();
@@ -75,13 +75,13 @@ impl ControlPlane {
             "--service-account-issuer=https://kubernetes.default.svc".to_owned(),
             "--service-cluster-ip-range=10.96.0.0/16".to_owned(),
             "--endpoint-reconciler-type=none".to_owned(),
-            // Nothing changes here: after a compaction no page but the first would come from the
-            // server's cache.
+            // The data never changes. After a compaction, only the first page of a list would be
+            // served from the watch cache.
             "--etcd-compaction-interval=0".to_owned(),
         ];
         let accounts = KeyPair::generate().unwrap();
         let kubeconfig = json!({"apiVersion": "v1", "kind": "Config", "current-context": "c",
-            // As curl asks for it.
+            // Disable compression, so that the comparison with curl is fair.
             "clusters": [{"name": "c", "cluster": {"server": started.address, "insecure-skip-tls-verify": true, "disable-compression": true}}],
             "users": [{"name": "u", "user": {"token": "admin"}}], "contexts": [{"name": "c", "context": {"cluster": "c", "user": "u"}}]});
         for (name, text) in [
@@ -126,8 +126,8 @@ impl ControlPlane {
         command
     }
 
-    /// Writes the objects of a kind, or of all, in a process of its own: what is started later
-    /// counts at least the memory of this one.
+    /// Writes the objects of `kind` to etcd, or all objects if `kind` is empty. This runs in a
+    /// subprocess, because the peak memory of later children includes that of this process.
     pub fn write(&self, size: Size, kind: &str) {
         let place = if size.narrow { "narrow" } else { "wide" };
         let mut command = myself(&["fill", &size.nodes.to_string(), &size.pods.to_string(), place]);
@@ -145,13 +145,14 @@ impl ControlPlane {
         command
     }
 
-    /// Indented text, which curl gets otherwise, is twice as long.
+    /// Returns the URL of `path` with `pretty=false`. Otherwise curl gets indented JSON, which is
+    /// twice as long.
     fn url(&self, path: &str) -> String {
         let query = if path.contains('?') { '&' } else { '?' };
         format!("{}{path}{query}pretty=false", self.address)
     }
 
-    /// One transfer of these lists, each whole and as it is.
+    /// Builds one curl command that downloads these lists without paging or compression.
     pub fn curl(&self, paths: &[String]) -> Command {
         let mut command = self.request();
         for path in paths {
@@ -160,13 +161,13 @@ impl ControlPlane {
         command
     }
 
-    /// Every list that the tool knows, as a file each.
+    /// Downloads every kind that the tool reads into a temporary directory, one file per kind.
     pub fn capture(&self) -> TempDir {
         let folder = TempDir::new().unwrap();
         for kind in Kind::ALL {
             let file = folder.path().join(format!("{}.json", kind.info().plural));
             let mut request = self.request();
-            // A server need not have every kind.
+            // Ignore failures: the server may not serve every kind.
             request.arg(self.url(&kind.path(None))).arg("--output").arg(file);
             request.status().unwrap();
         }
@@ -178,8 +179,9 @@ fn free_port() -> u16 {
     TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port()
 }
 
-/// Puts the objects of a kind, or of all, where an API server keeps them, as JSON, which it reads
-/// as well (`k8s.io/kubernetes/pkg/kubeapiserver/default_storage_factory_builder.go`,
+/// Writes the objects of `kind`, or all objects, directly to the API server's keys in etcd. They
+/// are stored as JSON, which the server also accepts
+/// (`k8s.io/kubernetes/pkg/kubeapiserver/default_storage_factory_builder.go`,
 /// SpecialDefaultResourcePrefixes).
 pub fn fill(storage: &str, size: Size, kind: &str) {
     let lists = cluster::lists(size);
@@ -190,8 +192,8 @@ pub fn fill(storage: &str, size: Size, kind: &str) {
             plural => plural,
         };
         let head = format!("{{\"apiVersion\":\"{}\",\"kind\":\"{}\",", list.api_version, list.kind);
-        // All of a batch have one revision, of which the API server may have seen a part: who has
-        // seen the last has seen all.
+        // All objects of a batch share one revision, and the API server may have seen only some of
+        // them. Writing the last object again gives a final revision that implies all others.
         let last = list.items.last().map(std::slice::from_ref);
         for batch in list.items.chunks(BATCH).chain(last) {
             let puts: Vec<Value> = batch

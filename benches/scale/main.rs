@@ -1,10 +1,10 @@
-//! How the tool does on large clusters, beside what else reads the same bytes: `cargo bench --bench
-//! scale`.
+//! Compares the tool on large clusters with other programs that read the same bytes: `cargo bench
+//! --bench scale`.
 //!
-//! Puts a made-up cluster into a real etcd and API server, runs each command and its yardstick in
-//! turn, five times each, and prints one table of medians. It fails where the live answer is not
-//! the one from files with every object. `-- NODES PODS` makes another size than 5,000 nodes and
-//! 150,000 pods; `-- serve NODES PODS` only starts it, for commands by hand.
+//! Loads a generated cluster into a real etcd and API server, alternates each command with its
+//! baseline five times, and prints one table of medians. Fails if the live result differs from the
+//! result on files with every object. `-- NODES PODS` overrides the default of 5,000 nodes and
+//! 150,000 pods. `-- serve NODES PODS` only starts the cluster, for manual testing.
 
 #![allow(clippy::unwrap_used, clippy::panic)]
 
@@ -30,15 +30,15 @@ use wait4::Wait4;
 
 const TOOL: &str = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
 
-/// How often each is run.
+/// Number of runs of each command.
 const TURNS: usize = 5;
 
 fn main() {
     let words: Vec<String> = std::env::args().skip(1).filter(|word| word != "--bench").collect();
     let number = |index: usize| words.get(index).and_then(|word| word.parse().ok());
     match words.first().map(String::as_str) {
-        // In processes of their own: one that is started later counts at least the memory of this
-        // one.
+        // These steps run as subprocesses, because the peak memory of a child includes that of its
+        // parent.
         Some("fill") => {
             let size = Size {
                 nodes: number(1).unwrap(),
@@ -55,7 +55,7 @@ fn main() {
         }
         Some("compare") => same_as_files(Path::new(&words[1]), Path::new(&words[2])),
         Some("write-yaml") => write_yaml(Path::new(&words[1]), number(2).unwrap()),
-        // What a file takes to read, and to skip.
+        // Reading a file, and the baselines that only skip over its content.
         Some("read") => {
             files::read(&[PathBuf::from(&words[1])], false).unwrap();
         }
@@ -85,11 +85,11 @@ fn myself(words: &[&str]) -> Command {
     command
 }
 
-/// What running a command took.
+/// The time and memory that a command used.
 #[derive(Clone, Copy)]
 struct Took {
     time: Duration,
-    /// Largest resident memory, in KiB.
+    /// Peak resident memory, in KiB.
     memory: u64,
 }
 
@@ -101,7 +101,8 @@ fn run(command: &mut Command) -> Took {
     Took { time: start.elapsed(), memory: usage.rusage.maxrss / 1024 }
 }
 
-/// Medians of both, run in turn: what the machine does meanwhile meets both.
+/// Returns the medians of a command and its baseline. They run alternately, so that other load on
+/// the machine affects both.
 fn beside(
     command: &mut dyn FnMut() -> Command,
     yardstick: &mut dyn FnMut() -> Command,
@@ -123,7 +124,7 @@ fn median(mut all: Vec<Took>) -> Took {
     Took { memory, ..all[middle] }
 }
 
-/// The table, printed row by row.
+/// The result table, printed row by row.
 struct Table;
 
 impl Table {
@@ -153,7 +154,7 @@ impl Table {
     }
 }
 
-/// The document of a preflight, without what differs by where it was read.
+/// Runs a preflight and returns its document, without the fields that depend on the source.
 fn document(command: &mut Command) -> Value {
     let output = command.args(["-o", "json"]).output().unwrap();
     let mut document: Value = serde_json::from_slice(&output.stdout)
@@ -164,7 +165,7 @@ fn document(command: &mut Command) -> Value {
     document
 }
 
-/// What a command asked for: the paths of its lists, and bytes in all.
+/// Runs a command and returns the paths of its non-empty lists and the total bytes received.
 fn asked(command: &mut Command) -> (Vec<String>, u64) {
     let output = command.arg("--verbose").output().unwrap();
     let text = String::from_utf8(output.stderr).unwrap();
@@ -183,7 +184,7 @@ fn asked(command: &mut Command) -> (Vec<String>, u64) {
     (paths, bytes)
 }
 
-/// The live answer is the one from files with every object.
+/// Asserts that the live result matches the result on files with every object.
 fn same_as_files(kubeconfig: &Path, lists: &Path) {
     let live = document(&mut tool(&["drain-preflight", DRAINED], kubeconfig));
     let mut offline = Command::new(TOOL);
@@ -198,8 +199,8 @@ fn same_as_files(kubeconfig: &Path, lists: &Path) {
     );
 }
 
-/// Holds live against files in a process of its own: what is started later counts at least the
-/// memory of this one.
+/// Runs `same_as_files` in a subprocess, because the peak memory of later children includes that of
+/// this process.
 fn compare(served: &ControlPlane, lists: &TempDir) {
     let mut command = myself(&["compare"]);
     assert!(command.arg(served.kubeconfig()).arg(lists.path()).status().unwrap().success());
@@ -260,8 +261,9 @@ fn bench(nodes: usize, pods: usize) {
     }
 }
 
-/// A question about every node of a snapshot, beside a tenth of the nodes; and what it may take at
-/// most, as a multiple of reading the files, and for a node of that of the fewer.
+/// Measures a command that covers every node of a snapshot, and again on a tenth of the nodes.
+/// `most` is the time limit as a multiple of reading the files. `growth_at_most` is the limit for
+/// the cost per node, relative to the smaller cluster.
 fn of_each_node(
     table: &Table,
     nodes: usize,

@@ -1,4 +1,4 @@
-//! Plain, blocking requests to the API server.
+//! A blocking client for the API server.
 
 use std::cell::RefCell;
 use std::collections::HashMap;
@@ -15,18 +15,18 @@ use tokio::runtime::Runtime;
 
 use crate::mirror::Mirror;
 
-/// A connection of one thread.
+/// An API client for use by a single thread.
 pub struct Api {
     runtime: Runtime,
     client: Client,
-    /// `apiVersion/kind` to the plural and whether it is namespaced.
+    /// Discovery cache: maps `apiVersion/kind` to the plural and whether it is namespaced.
     kinds: RefCell<HashMap<String, (String, bool)>>,
     kubeconfig: PathBuf,
-    /// By the path of the list.
+    /// Watch caches, by list path.
     mirrors: RefCell<HashMap<String, Mirror>>,
 }
 
-/// What the server said instead of doing it; code 0 if it said nothing.
+/// An error from the API server. The code is 0 if there was no response.
 #[derive(Debug)]
 pub struct Refusal {
     pub code: u16,
@@ -43,7 +43,7 @@ impl Api {
                 .await
                 .expect("a client configuration");
             config.read_timeout = Some(Duration::from_secs(20));
-            // A refusal is what is asked for: the default would hide a 503 by asking again.
+            // The tests need to see errors, and the default retry would hide a 503.
             config.default_retry = false;
             Client::try_from(config).expect("a client")
         });
@@ -71,7 +71,7 @@ impl Api {
             .body(body)
             .expect("a request");
         self.runtime.block_on(self.client.request_text(request)).map_err(refusal).map(|text| {
-            // Some paths, like /readyz, answer with a plain word.
+            // Some paths, such as /readyz, respond with plain text.
             serde_json::from_str(&text).unwrap_or(Value::String(text))
         })
     }
@@ -80,8 +80,7 @@ impl Api {
         self.call("GET", path, "application/json", None)
     }
 
-    /// The items of a list, from the server's cache; asked again for ten seconds before it gives
-    /// up.
+    /// Lists objects from the server's cache. Retries for ten seconds, then panics.
     pub fn list(&self, path: &str) -> Vec<Value> {
         let start = Instant::now();
         loop {
@@ -99,13 +98,12 @@ impl Api {
         }
     }
 
-    /// The items of a list that is asked for again and again: it is followed from the first call
-    /// on.
+    /// Lists objects from a local watch cache, which the first call starts. Use this for polling.
     pub fn watched(&self, path: &str) -> Vec<Arc<Value>> {
         self.mirrored(path, Mirror::objects)
     }
 
-    /// When one of these lists last changed.
+    /// Returns when any of these lists last changed.
     pub fn changed(&self, paths: &[&str]) -> Instant {
         let times = paths.iter().map(|path| self.mirrored(path, Mirror::changed));
         times.max().expect("a list")
@@ -116,8 +114,8 @@ impl Api {
         of(mirrors.entry(path.to_owned()).or_insert_with(|| Mirror::start(&self.kubeconfig, path)))
     }
 
-    /// Passes on each object that is made, changed or, with `true`, deleted, until the server ends
-    /// the watch.
+    /// Calls `seen` for each added, modified or deleted object until the server ends the watch. Its
+    /// second argument is true for a deletion.
     pub fn watch(&self, path: &str, mut seen: impl FnMut(Value, bool)) {
         let request = http::Request::builder().uri(path).body(Vec::new()).expect("a request");
         self.runtime.block_on(async {
@@ -130,7 +128,7 @@ impl Api {
                     WatchEvent::Added(object) | WatchEvent::Modified(object) => seen(object, false),
                     WatchEvent::Deleted(object) => seen(object, true),
                     WatchEvent::Bookmark(_) => {}
-                    // The version is too old: the list is read again.
+                    // The resource version is too old, so the caller has to list again.
                     WatchEvent::Error(_) => return,
                 }
             }
@@ -145,7 +143,8 @@ impl Api {
         self.call("PATCH", path, "application/merge-patch+json", Some(body))
     }
 
-    /// As kubelets patch: lists are merged by their keys, so that nobody else's condition is lost.
+    /// Sends a strategic merge patch, as kubelets do. Lists are merged by key, which keeps the
+    /// conditions that others have set.
     pub fn strategic_merge(&self, path: &str, body: &Value) -> Result<Value, Refusal> {
         self.call("PATCH", path, "application/strategic-merge-patch+json", Some(body))
     }
@@ -154,7 +153,7 @@ impl Api {
         self.call("DELETE", path, "application/json", Some(options))
     }
 
-    /// The path of the collection that `object` belongs to, by asking the server for its kind.
+    /// Returns the collection path for `object`, using API discovery.
     pub fn collection(&self, object: &Value) -> Result<String, Refusal> {
         let (version, kind) = (text(object, "/apiVersion"), text(object, "/kind"));
         let root = if version.contains('/') {
@@ -194,17 +193,17 @@ fn refusal(error: kube::Error) -> Refusal {
     }
 }
 
-/// The string at `pointer`, or an empty one.
+/// Returns the string at `pointer`, or an empty string.
 pub fn text<'a>(value: &'a Value, pointer: &str) -> &'a str {
     value.pointer(pointer).and_then(Value::as_str).unwrap_or_default()
 }
 
-/// The namespace of an object, `default` if it names none.
+/// Returns the namespace of `object`, or `default` if it has none.
 pub fn namespace(object: &Value) -> &str {
     object.pointer("/metadata/namespace").and_then(Value::as_str).unwrap_or("default")
 }
 
-/// Whether a pod's condition of this type is true.
+/// Returns whether the condition of type `kind` is `True`.
 pub fn condition(object: &Value, kind: &str) -> bool {
     object["status"]["conditions"]
         .as_array()

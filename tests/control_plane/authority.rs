@@ -25,12 +25,12 @@ impl Authority {
         )
     }
 
-    /// The authority's own certificate.
+    /// Returns the CA certificate.
     pub fn pem(&self) -> String {
         self.0.pem()
     }
 
-    /// A certificate for `names` and its key.
+    /// Issues a certificate for `names` and returns it with its key.
     pub fn issue(&self, names: &[&str]) -> (rcgen::Certificate, KeyPair) {
         let names: Vec<String> = names.iter().map(|&name| name.to_owned()).collect();
         let mut params = CertificateParams::new(names).expect("valid names");
@@ -39,7 +39,7 @@ impl Authority {
         (params.signed_by(&key, &self.0).expect("a certificate"), key)
     }
 
-    /// Settings of a TLS server that presents a certificate for the name it is called by.
+    /// Returns a TLS server configuration that presents a certificate for the requested name.
     pub fn server_config(self: &Arc<Self>) -> Arc<rustls::ServerConfig> {
         #[allow(deprecated, reason = "the tool uses ring, too")]
         let config =
@@ -54,7 +54,7 @@ impl Authority {
 
 impl ResolvesServerCert for Authority {
     fn resolve(&self, hello: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
-        // Called by an address, it is not told by which: any node's.
+        // A client that connects by IP address sends no SNI, so cover every node's address.
         let addresses: Vec<String> = (0..16).map(|index| node_address(index).to_string()).collect();
         let any = addresses.iter().map(String::as_str).chain(["localhost"]);
         let names: Vec<&str> = hello.server_name().map_or_else(|| any.collect(), |name| vec![name]);

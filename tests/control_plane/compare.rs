@@ -1,4 +1,5 @@
-//! Holds a preflight's document against what really happened. Pure: both sides are data.
+//! Compares a preflight document with what the real drain did. Both are plain data, so the offline
+//! tests use this module too.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,10 +8,10 @@ use serde_json::Value;
 use crate::observed::{Fate, PodReality, Reality, Replacements};
 use crate::state::Expect;
 
-/// From harmless to worst; a possible outcome covers itself and everything before it.
+/// Drain outcomes from best to worst. A `possible` prediction also covers all better outcomes.
 const OUTCOMES: [&str; 4] = ["finishes", "refused", "fails", "hangs"];
 
-/// What the state says must happen, against what did.
+/// Returns the differences between the state's `expect` and the real drain.
 pub fn happened(expect: &Expect, reality: &Reality) -> Vec<String> {
     let mut problems = Vec::new();
     let happens = &expect.happens;
@@ -51,7 +52,7 @@ pub fn happened(expect: &Expect, reality: &Reality) -> Vec<String> {
     problems
 }
 
-/// What the state says must be predicted, against the document.
+/// Returns the differences between the state's `expect` and the document.
 pub fn expected(expect: &Expect, document: &Value) -> Vec<String> {
     let mut problems = Vec::new();
     for (what, stated, found) in [
@@ -67,7 +68,7 @@ pub fn expected(expect: &Expect, document: &Value) -> Vec<String> {
     problems
 }
 
-/// Findings that must be there and are not, and the other way round.
+/// Reports required finding codes that are missing, and forbidden ones that are present.
 pub fn codes(there: &[String], absent: &[String], document: &Value) -> Vec<String> {
     let codes: BTreeSet<&str> =
         items(&document["findings"]).filter_map(|finding| finding["code"].as_str()).collect();
@@ -82,7 +83,7 @@ pub fn codes(there: &[String], absent: &[String], document: &Value) -> Vec<Strin
         .collect()
 }
 
-/// Everything in the document that reality contradicts.
+/// Returns every prediction in the document that the real drain contradicts.
 pub fn compare(document: &Value, reality: &Reality) -> Vec<String> {
     let mut problems = Vec::new();
     outcomes(document, reality, &mut problems);
@@ -101,8 +102,8 @@ pub fn compare(document: &Value, reality: &Reality) -> Vec<String> {
     problems
 }
 
-/// With --timeout kubectl gives up on what would never end, and reality cannot tell that from being
-/// late.
+/// Returns whether a predicted hang showed up as a failure because of `--timeout`. The real drain
+/// cannot distinguish a hang from being too slow.
 fn gave_up(predicted: &str, really: &str, reality: &Reality) -> bool {
     predicted == "hangs"
         && really == "fails"
@@ -145,7 +146,7 @@ fn outcomes(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
     }
 }
 
-/// What one workload's pods were predicted to do, or did.
+/// The predicted or observed numbers of removed and remaining pods of one workload.
 #[derive(Default, PartialEq, Debug)]
 struct Counts {
     gone: usize,
@@ -156,9 +157,9 @@ fn evictions(document: &Value, reality: &Reality, followed: bool, problems: &mut
     let mut real: BTreeMap<&str, Counts> = BTreeMap::new();
     let mut predicted: BTreeMap<&str, Counts> = BTreeMap::new();
     let mut replacements: BTreeMap<&str, Vec<&Value>> = BTreeMap::new();
-    // The action of these is the worst that can be.
+    // Workloads whose predicted action is only the worst case.
     let mut hedged: BTreeSet<&str> = BTreeSet::new();
-    // How many of their pods are sent is open.
+    // Workloads for which the number of evicted pods is uncertain.
     let mut open: BTreeSet<&str> = BTreeSet::new();
     for pod in &reality.pods {
         let Some(entry) = entry(document, pod) else {
@@ -192,8 +193,8 @@ fn evictions(document: &Value, reality: &Reality, followed: bool, problems: &mut
         } else {
             &mut predicted.remaining
         }) += 1;
-        // Of identical pods another one may have gone: what is predicted for those that are sent is
-        // counted, whichever they are.
+        // The real drain may have evicted a different one of several identical pods, so predictions
+        // are counted per workload.
         let sent = ["evict", "delete"].contains(&action) || !entry["round"].is_null();
         let may_be_sent = !sent && entry["certainty"] == "possible";
         if sent || may_be_sent {
@@ -248,11 +249,13 @@ fn builtin(workload: &str) -> bool {
     kinds.iter().any(|kind| workload.split('/').next() == Some(kind))
 }
 
-/// From harmless to worst; a possible replacement covers itself and everything before it.
+/// Replacement outcomes from best to worst. A `possible` prediction also covers all better
+/// outcomes.
 const REPLACEMENTS: [&str; 7] =
     ["none", "lands", "gated", "pending", "not-created", "crash-loops", "not-running"];
 
-/// `open`: how many are sent is not certain.
+/// Compares the predicted replacements of a workload with the real ones. `open` means that the
+/// number of evicted pods is uncertain.
 fn replaced(
     workload: &str,
     predicted: &[&Value],
@@ -318,7 +321,8 @@ fn replaced(
     }
 }
 
-/// Pods by workload, counted, as which of identical ones it is depends on timing.
+/// Pod counts by workload. Names are not compared, because timing decides which of several
+/// identical pods is affected.
 type ByWorkload<'a> = BTreeMap<&'a str, usize>;
 
 fn by_workload(reality: &Reality, of: impl Fn(&PodReality) -> bool) -> ByWorkload<'_> {
@@ -333,7 +337,7 @@ fn within(few: &ByWorkload<'_>, many: &ByWorkload<'_>) -> bool {
     few.iter().all(|(workload, count)| many.get(workload).is_some_and(|most| count <= most))
 }
 
-/// Whether the pods that hold up a drain that hangs are those predicted.
+/// Returns whether exactly the predicted pods block a drain that hangs.
 pub fn stuck_exact(document: &Value, reality: &Reality) -> bool {
     let stays = |actions: &'static [&'static str]| {
         by_workload(reality, |pod| {
@@ -345,7 +349,7 @@ pub fn stuck_exact(document: &Value, reality: &Reality) -> bool {
         && by_workload(reality, |pod| reality.left(pod)) == left
 }
 
-/// The pods that hold up a drain that hangs.
+/// Checks the prediction of which pods block a drain that hangs.
 fn held_up(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
     if reality.outcome != "hangs" || stuck_exact(document, reality) {
         return;
@@ -368,10 +372,10 @@ fn entry<'a>(document: &'a Value, pod: &PodReality) -> Option<&'a Value> {
     })
 }
 
-/// What is left without a place, crashing or not made was told beforehand, whatever else was
-/// hedged.
+/// Checks that every replacement that is Pending, crashing or not created was predicted, even if
+/// the prediction is otherwise uncertain.
 fn left_behind(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
-    // Victims of preemption are evicted by nobody: a finding names their workload.
+    // Preemption victims have no eviction row. A finding names their workload instead.
     let named = |workload: &str| {
         items(&document["findings"]).any(|finding| {
             let object = &finding["object"];
@@ -408,14 +412,14 @@ fn left_behind(document: &Value, reality: &Reality, problems: &mut Vec<String>) 
     }
 }
 
-/// How many replacements stay Pending: the least and the most that was told.
+/// Returns the predicted minimum and maximum number of Pending replacements.
 pub fn told_pending(document: &Value) -> (usize, usize) {
     let number =
         |field: &str| usize::try_from(document["after"]["pendingPods"][field].as_u64()?).ok();
     (number("least").unwrap_or(0), number("most").unwrap_or(usize::MAX))
 }
 
-/// The number of pods that find no room lies within what was told, whichever they are.
+/// Checks that the total number of Pending replacements is within the predicted range.
 fn without_room(document: &Value, reality: &Reality, followed: bool, problems: &mut Vec<String>) {
     let really: usize = reality.replacements.values().map(|new| new.pending).sum();
     let (least, most) = told_pending(document);
@@ -424,14 +428,14 @@ fn without_room(document: &Value, reality: &Reality, followed: bool, problems: &
     }
 }
 
-/// What is told of the replacements of a workload's pods.
+/// Returns the predicted outcomes of a workload's replacements.
 fn told<'a>(document: &'a Value, reality: &Reality, workload: &str) -> Vec<&'a str> {
     let pods = reality.pods.iter().filter(|pod| pod.workload == workload);
     pods.filter_map(|pod| entry(document, pod)?["replacement"]["outcome"].as_str()).collect()
 }
 
-/// The leases that lose their holder. Which of identical pods goes depends on timing, so one that
-/// might have gone may be listed.
+/// Checks the prediction of which Leases lose their holder. Timing decides which of several
+/// identical pods is evicted, so a holder that might have been evicted may be listed too.
 fn leaders(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
     let Some(real) = &reality.leaders else { return };
     let listed: BTreeMap<String, &str> = items(&document["leaders"])
@@ -457,7 +461,7 @@ fn leaders(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
     }
 }
 
-/// What the document says about the time after the drain.
+/// Checks the predicted state after the drain.
 fn afterwards(document: &Value, reality: &Reality, followed: bool, problems: &mut Vec<String>) {
     let after = &document["after"];
     let names = |field: &str| -> BTreeSet<String> {
@@ -476,7 +480,7 @@ fn afterwards(document: &Value, reality: &Reality, followed: bool, problems: &mu
     if !followed {
         return;
     }
-    // Only budgets over the drained pods are looked at.
+    // Only the PDBs of the drained pods are compared.
     let concerned: BTreeSet<String> = items(&document["evictions"])
         .flat_map(|entry| {
             items(&entry["budgets"])
@@ -491,7 +495,7 @@ fn afterwards(document: &Value, reality: &Reality, followed: bool, problems: &mu
     let gone: BTreeSet<&str> = reality
         .pods
         .iter()
-        // Nothing brings back what has no controller, which is told by a finding of its own.
+        // Pods without a controller are never replaced, and have their own finding.
         .filter(|pod| {
             pod.fate == Fate::Gone
                 && !pod.workload.starts_with("Job/")
@@ -520,7 +524,7 @@ fn afterwards(document: &Value, reality: &Reality, followed: bool, problems: &mu
     }
 }
 
-/// Whether a finding that is more than a note is about a workload.
+/// Returns whether any finding is about `workload`.
 fn named(document: &Value, workload: &str) -> bool {
     let mut parts = workload.splitn(3, '/').skip(1);
     let (namespace, name) = (parts.next(), parts.next());
@@ -530,7 +534,7 @@ fn named(document: &Value, workload: &str) -> bool {
     })
 }
 
-/// Whether anything was told as possible only.
+/// Returns whether any prediction is only `possible`.
 pub fn hedged(document: &Value) -> bool {
     let possible = |value: &Value| value["certainty"] == "possible";
     possible(&document["drain"])
@@ -544,7 +548,7 @@ pub fn text(value: &Value) -> &str {
 }
 
 fn unserved(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
-    // Where nothing is to go and nothing goes, nobody asks what is served.
+    // The preflight does not check availability if the drain evicts nothing.
     let idle = items(&document["evictions"])
         .all(|entry| entry["action"] == "keep" || entry["action"] == "refuse")
         && reality.pods_with(Fate::Kept) == reality.pods.len();
@@ -580,8 +584,8 @@ fn unserved(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
             ));
         }
         for entry in predicted.iter().filter(|entry| entry["certainty"] == "certain") {
-            // The drain may also bring back what was not served: its pods move to where they can
-            // run.
+            // A drain can also restore an unavailable service, by moving its pods to nodes where
+            // they can run.
             if until(entry, "already") {
                 if !probe.before {
                     problems.push(format!(
@@ -608,8 +612,8 @@ fn unserved(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
     }
 }
 
-/// As many pods of each workload are Ready after the uncordon as was told; more only where the drain
-/// was uncertain.
+/// Checks the predicted number of Ready pods of each workload after the uncordon. More are allowed
+/// only if the prediction was uncertain.
 fn after_the_uncordon(
     document: &Value,
     reality: &Reality,
@@ -638,8 +642,8 @@ fn after_the_uncordon(
     }
 }
 
-/// The one fault that nothing excuses: `safe` was told, and something happened that deserves
-/// another verdict.
+/// Checks for the one error that is never acceptable: the verdict was `safe`, but the real drain
+/// did harm.
 pub fn false_safe(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
     let mut wrong = Vec::new();
     if reality.outcome != "finishes" {
@@ -653,15 +657,15 @@ pub fn false_safe(document: &Value, reality: &Reality, problems: &mut Vec<String
             .map(|probe| format!("{} was refused for {:.1} s", probe.name, probe.refused_seconds)),
     );
     for (workload, new) in &reality.replacements {
-        // A workload that goes on may be short of one, where that is told.
+        // A workload that stays up may lack a replica, if that was predicted.
         let goes_on = reality.short.contains(workload) && !reality.without_ready.contains(workload);
         let told = goes_on && told(document, reality, workload).contains(&"not-created");
         if !new.crash_looping.is_empty() || (new.not_created > 0 && !told) {
             wrong.push(format!("{workload} is left with {new:?}"));
         }
     }
-    // A component's gap may be no more than a note, and a Job's pods come back by themselves; a
-    // workload that nothing serves is not.
+    // A short outage of a GPUStack component may be only a note, and a Job recreates its pods. An
+    // application without a Ready pod is never safe.
     wrong.extend(
         reality
             .without_ready

@@ -1,4 +1,4 @@
-//! The control plane's programs, built from Go modules once and kept outside the work tree.
+//! Builds the control-plane binaries from Go modules once, and caches them outside the work tree.
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -8,15 +8,15 @@ use std::sync::OnceLock;
 const PROGRAMS: [&str; 5] =
     ["server", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl"];
 
-/// The folder with etcd (`server`), the three components and kubectl; builds them first if they are
-/// not there.
+/// Returns the directory with etcd (`server`), the three control-plane components and kubectl,
+/// building them if needed.
 pub fn built() -> Result<PathBuf, String> {
     static BUILT: OnceLock<Result<PathBuf, String>> = OnceLock::new();
     BUILT.get_or_init(build).clone()
 }
 
-/// The module that names the versions: `components`, or `components-VERSION` where `KUBERNETES`
-/// asks for another one.
+/// Returns the Go module that pins the versions: `components`, or `components-VERSION` if
+/// `KUBERNETES` is set.
 fn module() -> PathBuf {
     let folder = match std::env::var("KUBERNETES") {
         Ok(version) => format!("components-{version}"),
@@ -25,7 +25,7 @@ fn module() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/control_plane").join(folder)
 }
 
-/// The version of Kubernetes that is tested with, `v1.X.Y`.
+/// Returns the Kubernetes version under test, as `v1.X.Y`.
 pub fn version() -> Result<String, String> {
     let file = module().join("go.mod");
     let text = fs::read_to_string(&file)
@@ -36,7 +36,8 @@ pub fn version() -> Result<String, String> {
     Ok(version.to_owned())
 }
 
-/// What the linker writes into each program: without it they call themselves `v0.0.0-master`.
+/// Returns the linker flags that set the version. Without them, the binaries report
+/// `v0.0.0-master`.
 fn stamp() -> Result<String, String> {
     let version = version()?;
     let minor = version.split('.').nth(1).unwrap_or_default();
@@ -78,7 +79,7 @@ fn build() -> Result<PathBuf, String> {
         .current_dir(&module)
         .env("GOBIN", partial.path())
         .env("GOFLAGS", "-mod=readonly")
-        // A module may need a newer Go than is installed, which the module proxy has.
+        // The module may need a newer Go than is installed. Go then gets it from the module proxy.
         .env("GOTOOLCHAIN", "auto")
         .output()
         .map_err(|error| {
@@ -101,7 +102,7 @@ fn build() -> Result<PathBuf, String> {
     Ok(finished)
 }
 
-/// Where what is built once is kept.
+/// Returns the user's cache directory.
 pub fn cache_root() -> Result<PathBuf, String> {
     std::env::var_os("XDG_CACHE_HOME")
         .map(PathBuf::from)
@@ -111,7 +112,7 @@ pub fn cache_root() -> Result<PathBuf, String> {
         })
 }
 
-/// The first 16 hexadecimal digits of SHA-256 over `go.mod` and `go.sum`.
+/// Returns the cache key: the first 16 hex digits of the SHA-256 of `go.mod` and `go.sum`.
 fn key(module: &Path) -> Result<String, String> {
     let mut bytes = Vec::new();
     for file in ["go.mod", "go.sum"] {

@@ -1,5 +1,5 @@
-//! Kubeconfigs of each kind, asked with the real kubectl and with ours: both reach the API server,
-//! or both say why not.
+//! Tries many kinds of kubeconfig with both the real kubectl and the plugin. Either both must reach
+//! the API server, or both must fail.
 
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -18,7 +18,7 @@ use serde_json::{Value, json};
 use crate::cluster::Cluster;
 use crate::{components, scene};
 
-/// Set in the process inside a namespace that asks.
+/// The environment variable that selects this trial in the namespaced child process.
 pub const CONNECTION: &str = "CONTROL_PLANE_CONNECTION";
 
 const SERVER: &str = "https://127.0.0.1:6443";
@@ -27,7 +27,7 @@ pub fn trial() -> Trial {
     Trial::test("connection", || scene::apart(&[(CONNECTION, Path::new("-"))]))
 }
 
-/// Tries each kubeconfig, and returns what is wrong.
+/// Tries each kubeconfig and returns the problems found.
 pub fn play(_: &Path, components: &Path) -> Vec<String> {
     let cluster = Cluster::start(components);
     let words = "create clusterrolebinding accounts --clusterrole=cluster-admin \
@@ -46,21 +46,21 @@ pub fn play(_: &Path, components: &Path) -> Vec<String> {
     problems
 }
 
-/// A home directory with a kubeconfig that changes.
+/// A home directory whose kubeconfig is rewritten for each case.
 struct Home {
     folder: tempfile::TempDir,
     components: PathBuf,
     authority: PathBuf,
 }
 
-/// What both said.
+/// The output of kubectl and of the plugin.
 struct Said {
     kubectl: Output,
     ours: Output,
 }
 
 impl Said {
-    /// Whether each has an answer from the server.
+    /// Returns whether kubectl and the plugin each reached the server.
     fn reached(&self) -> [bool; 2] {
         [self.kubectl.status.success(), matches!(self.ours.status.code(), Some(0 | 1))]
     }
@@ -70,7 +70,7 @@ impl Said {
             .map(|output| String::from_utf8_lossy(&output.stderr).into_owned())
     }
 
-    /// What is wrong, where both should reach the server or neither.
+    /// Returns a problem unless both reached the server, or both failed, as `reach` requires.
     fn unless(&self, what: &str, reach: bool) -> Option<String> {
         (self.reached() != [reach; 2]).then(|| {
             format!(
@@ -92,7 +92,7 @@ impl Home {
     }
 
     fn write(&self, cluster: &Value, user: &Value) {
-        // A context without a cluster harms no other.
+        // An unused context without a cluster must not break the others.
         let contexts = json!([{"name": "odd", "context": {"user": "u"}}, {"name": "c", "context": {"cluster": "c", "user": "u"}}]);
         let config = json!({"apiVersion": "v1", "kind": "Config", "current-context": "c", "contexts": contexts,
             "clusters": [{"name": "c", "cluster": cluster}], "users": [{"name": "u", "user": user}]});
@@ -120,7 +120,7 @@ impl Home {
         self.run(Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha")), words)
     }
 
-    /// Both ask for what only somebody with rights may see.
+    /// Runs kubectl and the plugin with requests that require authorization.
     fn ask(&self, flags: &[&str]) -> Said {
         Said {
             ours: self.ours(&[&["pdb", "-A"], flags].concat()),
@@ -128,7 +128,7 @@ impl Home {
         }
     }
 
-    /// Ways to the server, and who asks.
+    /// Tests tokens, certificates, proxies and impersonation.
     fn ways(&self, cluster: &Cluster) -> Vec<String> {
         let http = listen(http_proxy);
         let socks = listen(socks_proxy);
@@ -211,7 +211,7 @@ impl Home {
         problems
     }
 
-    /// A command that prints a credential: what it says is shown, and it runs once.
+    /// Tests exec credential plugins. The plugin must run once, and its messages must be shown.
     fn plugins(&self) -> Vec<String> {
         let script = self.file("plugin");
         let text = format!(
@@ -249,7 +249,7 @@ impl Home {
                 problems.push(format!("{mode}: the plugin was told {told:#?}"));
             }
         }
-        // A watch connects again and again, and logs in once.
+        // A watch reconnects repeatedly, but must log in only once.
         let _ = fs::remove_file(self.file("runs"));
         let exec = json!({"apiVersion": "client.authentication.k8s.io/v1", "command": script, "interactiveMode": "Never"});
         self.write(&self.cluster(), &json!({"exec": exec}));
@@ -260,7 +260,7 @@ impl Home {
             problems
                 .push(format!("a watch ran the plugin otherwise than once: {runs:?}, {watched:?}"));
         }
-        // Preferences may keep it from running.
+        // A kuberc policy can forbid the credential plugin.
         let _ = fs::create_dir(self.file(".kube"));
         let preferences = "apiVersion: kubectl.config.k8s.io/v1beta1\nkind: \
             Preference\ncredentialPluginPolicy: DenyAll\n";
@@ -274,7 +274,7 @@ impl Home {
             ours: heedless(Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha")), &["pdb", "-A"]),
             kubectl: heedless(&self.components.join("kubectl"), &["get", "nodes"]),
         };
-        // kubectl 1.38 has no such switch any more.
+        // kubectl 1.38 no longer has the KUBECTL_KUBERC switch.
         if !components::version().expect("a version").starts_with("v1.38") {
             problems.extend(said.unless("a plugin that unheeded preferences forbid", true));
         }
@@ -282,7 +282,7 @@ impl Home {
         problems
     }
 
-    /// A server whose certificate is its own authority.
+    /// Tests a server whose certificate is a self-signed CA.
     fn own_authority(&self) -> Vec<String> {
         let mut params = CertificateParams::new(vec!["127.0.0.1".to_owned()]).expect("a name");
         params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
@@ -325,7 +325,8 @@ impl Home {
         said.unless("its own authority", true).into_iter().chain(problem).collect()
     }
 
-    /// An issuer that takes each refresh token once: after ours, kubectl is still logged in.
+    /// Tests an OIDC issuer with single-use refresh tokens. kubectl must still be logged in after
+    /// the plugin has refreshed the token.
     fn login(&self, cluster: &Cluster) -> Vec<String> {
         let made = cluster.run_kubectl(&["create", "token", "default"].map(str::to_owned));
         let valid = String::from_utf8_lossy(&made.stdout).trim().to_owned();
@@ -362,7 +363,7 @@ impl Home {
         let mut problems = Vec::new();
         for turn in 1..=2 {
             problems.extend(self.ask(&[]).unless(&format!("a login, turn {turn}"), true));
-            // The next turn begins with an expired token.
+            // Expire the token for the next round.
             let text = fs::read_to_string(self.file("config")).expect("a kubeconfig");
             let mut config: Value = serde_saphyr::from_str(&text).expect("a kubeconfig");
             config["users"][0]["user"]["auth-provider"]["config"]["id-token"] = json!(expired);
@@ -372,7 +373,7 @@ impl Home {
         if renewed != 2 {
             problems.push(format!("the login was renewed {renewed} times in two turns"));
         }
-        // Now kubectl renews the login itself.
+        // Now kubectl refreshes the token itself.
         let after = self.kubectl(&["get", "nodes"]);
         if !after.status.success() {
             problems.push(format!("kubectl is logged out: {after:?}"));
@@ -381,7 +382,7 @@ impl Home {
     }
 }
 
-/// A server on loopback: what it does with each connection.
+/// Starts a server on loopback that passes each connection to `answer`, and returns its address.
 pub fn listen(answer: impl Fn(TcpStream) + Send + Sync + 'static) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
     let address = listener.local_addr().expect("an address").to_string();
@@ -437,7 +438,7 @@ fn response(status: u16, body: &str) -> Vec<u8> {
     .into_bytes()
 }
 
-/// Passes on what both sides say.
+/// Relays data in both directions between `near` and `target`.
 pub fn join(near: TcpStream, target: &str) {
     let Ok(far) = TcpStream::connect(target) else { return };
     let copy = |(mut from, mut to): (TcpStream, TcpStream)| {
@@ -450,7 +451,7 @@ pub fn join(near: TcpStream, target: &str) {
     let _ = other.join();
 }
 
-/// An HTTP proxy for `me` with the password `p@ss`.
+/// Handles a connection as an HTTP proxy that requires the user `me` and the password `p@ss`.
 fn http_proxy(mut stream: TcpStream) {
     let Some(request) = Request::read(&mut stream) else { return };
     // me:p@ss
@@ -462,7 +463,7 @@ fn http_proxy(mut stream: TcpStream) {
     }
 }
 
-/// The same over SOCKS 5 (RFC 1928, RFC 1929).
+/// Handles a connection as a SOCKS 5 proxy with the same credentials (RFC 1928, RFC 1929).
 fn socks_proxy(mut stream: TcpStream) {
     let mut take = |count: usize| {
         let mut bytes = vec![0; count];

@@ -1,5 +1,5 @@
-//! What `--dry-run=server` asks the real API server, and what that changes: admission that nobody
-//! else can evaluate is foretold, and the audit log shows no request that writes.
+//! Tests `--dry-run=server` against the real API server. It must predict admission decisions that
+//! only the server can evaluate, and the audit log must show no real write.
 
 use std::fs;
 use std::path::Path;
@@ -13,7 +13,7 @@ use crate::api::{Api, text};
 use crate::cluster::Cluster;
 use crate::scene::{self, Scene};
 
-/// Names the state that a process inside a namespace plays.
+/// The environment variable that passes the state file to the namespaced child process.
 pub const DRY_RUNS: &str = "CONTROL_PLANE_DRY_RUNS";
 
 const STATE: &str = "tests/control_plane/dry-runs/tried.yaml";
@@ -22,7 +22,7 @@ pub fn trial() -> Trial {
     scene::trial("dry_runs", DRY_RUNS, STATE)
 }
 
-/// Asks with and without the flag, and returns what is wrong.
+/// Runs the preflight with and without the flag, and returns the problems found.
 pub fn play(file: &Path, components: &Path) -> Vec<String> {
     Scene::play(file, components, |scene| {
         let Scene { cluster, api, .. } = scene;
@@ -39,7 +39,7 @@ pub fn play(file: &Path, components: &Path) -> Vec<String> {
     })
 }
 
-/// Policies come into force a moment after they are created.
+/// Waits for the admission policy, which takes effect shortly after it is created.
 fn wait_for_policy(api: &Api) {
     let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "probe"},
         "spec": {"containers": [{"name": "main", "image": "example"}]}});
@@ -90,7 +90,7 @@ impl Asked<'_> {
         })
     }
 
-    /// Notes where a document does not have these values.
+    /// Records a problem for each JSON pointer that does not have the wanted value.
     fn expect(&mut self, what: &str, document: &Value, wanted: &[(&str, Value)]) {
         for (pointer, wanted) in wanted {
             let found = document.pointer(pointer).unwrap_or(&Value::Null);
@@ -114,8 +114,8 @@ impl Asked<'_> {
             "{}",
             String::from_utf8_lossy(&self.binary(&["drain-preflight", "n1", server]).stdout)
         );
-        // The webhook's refusal ends the drain; the policy's selector leaves the replacement
-        // without a node.
+        // The webhook's denial fails the drain. The node selector that the policy adds leaves the
+        // replacement Pending.
         let told = self.document(&["drain-preflight", "n1", server]);
         self.expect(
             "asked",
@@ -132,7 +132,7 @@ impl Asked<'_> {
         }
         self.expect("asked", &of(&told, "web-"), &[("/replacement/outcome", json!("pending"))]);
 
-        // What only the present state refuses is no news.
+        // A rejection that is caused only by the current state must not change the prediction.
         let told = self.document(&["drain-preflight", "n3", server]);
         self.expect("for now", &told, &[("/drain/outcome", json!("hangs"))]);
         self.expect("for now", &of(&told, "solo-"), &[("/replacement/outcome", json!("lands"))]);
@@ -140,7 +140,7 @@ impl Asked<'_> {
             self.problems.push(format!("a budget is no webhook: {}", told["findings"]));
         }
 
-        // The command that an `unknown` prints ends in an answer.
+        // The command that an `unknown` result suggests must give a definite verdict.
         let open = self.document(&["drain-preflight", "n2"]);
         self.expect("pod security", &open, &[("/verdict", json!("unknown"))]);
         let command = text(&open, "/findings/0/remedy/command").split(' ').skip(2);
@@ -152,7 +152,8 @@ impl Asked<'_> {
             self.problems.push(format!("no rejection by Pod Security: {}", told["findings"]));
         }
 
-        // The printed rights suffice; without them that is said, and nothing else changes.
+        // The printed RBAC rules must suffice. Without them, the result names the missing
+        // permission and is otherwise the same.
         for (user, flag) in [("trier", Some(server)), ("reader", None)] {
             let mut words = vec!["drain-preflight", "--explain-rbac"];
             words.extend(flag);
@@ -176,7 +177,7 @@ impl Asked<'_> {
                 .push(format!("the missing permission is not said: {}", refused["notAssessed"]));
         }
 
-        // `drain` asks by itself, and leaves all as it is where it does not go well.
+        // `drain` does the dry run itself, and changes nothing if the result is unsafe.
         let drained = self.document(&["drain", "n1", "--yes"]);
         self.expect(
             "drain",
@@ -205,7 +206,8 @@ impl Asked<'_> {
     }
 }
 
-/// What the audit log has of ours that could write; and whether it has the dry runs at all.
+/// Reports any write by the plugin that is not a dry run. Also reports if the audit log has no dry
+/// runs at all.
 fn writes(cluster: &Cluster) -> Vec<String> {
     let log = fs::read_to_string(cluster.file("audit.log")).expect("the audit log");
     let events = log.lines().map(|line| serde_json::from_str::<Value>(line).expect("an event"));

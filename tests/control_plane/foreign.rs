@@ -1,4 +1,4 @@
-//! Programs of other projects, built from their Go modules once and kept beside the control plane's.
+//! Builds third-party programs from their Go modules once, and caches them with the control plane.
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -9,19 +9,19 @@ use serde_json::Value;
 use crate::api::text;
 use crate::components::cache_root;
 
-/// A program of another project that is run as it is.
+/// A third-party program that the tests run unmodified.
 pub struct Foreign {
     pub name: &'static str,
     pub module: &'static str,
     pub version: &'static str,
-    /// The program's package, below the module.
+    /// The program's package path within the module.
     pub package: &'static str,
-    /// Folders of the module with what is installed for it, and how they are called beside it.
+    /// Directories of manifests to copy, as the path in the module and the name next to the binary.
     pub folders: &'static [(&'static str, &'static str)],
 }
 
 impl Foreign {
-    /// The folder with the program and what comes with it; builds it first if it is not there.
+    /// Returns the directory with the program and its manifests, building it if needed.
     pub fn built(&self) -> Result<PathBuf, String> {
         let Self { name, module, version, package, .. } = self;
         let cache = cache_root()?.join("kubectl-gpustack_ha/control-plane");

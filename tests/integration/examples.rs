@@ -1,12 +1,13 @@
-//! The examples that `explain` prints are what the tool says of recorded clusters.
-//! `BLESS=1 cargo test --test integration examples::` writes them anew.
+//! Checks that the examples in `explain` match the tool's findings on recorded clusters. `BLESS=1
+//! cargo test --test integration examples::` updates them.
 
 use std::fs;
 use std::process::Command;
 
 use serde_json::Value;
 
-/// Code, command, and one of `tests/clusters/recorded`. Other codes keep an example written by hand.
+/// The finding code, the command, and the recording in `tests/clusters/recorded` of each generated
+/// example. The examples of other codes are not generated.
 const EXAMPLES: &[(&str, &str, &str)] = &[
     ("another-node-cordoned", "drain-preflight", "statefulset-ordinal-pending"),
     ("apiservice-unserved", "drain-preflight", "apiservice-not-placeable"),
@@ -64,10 +65,10 @@ const EXAMPLES: &[(&str, &str, &str)] = &[
     ("webhook-unserved", "drain-preflight", "deadlock-binding"),
 ];
 
-/// Under the code stands all else.
+/// The indentation that aligns the details of a finding with its code.
 const BELOW: &str = "         ";
 
-/// So wide is a line of an example.
+/// Maximum line width of an example.
 const WIDTH: usize = 100;
 
 fn asked(command: &str, cluster: &str) -> Value {
@@ -92,7 +93,7 @@ fn asked(command: &str, cluster: &str) -> Value {
     serde_json::from_slice(&output.stdout).unwrap()
 }
 
-/// The text after its label, in lines that begin under it.
+/// Wraps `text` after `label`, with a hanging indent.
 fn wrapped(label: &str, text: &str) -> String {
     let indent = label.len();
     let mut lines = vec![label.to_owned()];
@@ -109,7 +110,7 @@ fn wrapped(label: &str, text: &str) -> String {
     lines.join("\n") + "\n"
 }
 
-/// A finding as the page of an answer shows it.
+/// Formats a finding like the text output does.
 fn example(finding: &Value) -> String {
     let text = |pointer: &str| finding.pointer(pointer).and_then(Value::as_str).unwrap_or_default();
     let (kind, name) = (text("/object/kind").to_lowercase(), text("/object/name"));
@@ -128,7 +129,7 @@ fn example(finding: &Value) -> String {
     if !text("/remedy/text").is_empty() {
         shown.push_str(&wrapped(&format!("{BELOW}fix: "), text("/remedy/text")));
     }
-    // A whole constraint is for the answer alone.
+    // Long values, such as a whole spread constraint, are left out of examples.
     if (1..60).contains(&text("/remedy/valuesKey").len()) {
         shown.push_str(&format!(
             "{:14}set {} in your Helm values\n",

@@ -1,4 +1,4 @@
-//! What is shipped beside the binary agrees with it.
+//! Checks that the krew manifest, release archives, k9s plugins and workflows match the binary.
 
 use std::collections::BTreeSet;
 
@@ -25,7 +25,7 @@ fn the_krew_manifest_is_ours() {
     }
 }
 
-/// Runs `krew/package.sh` as on another machine: its own folder, umask and time of day.
+/// Runs `krew/package.sh` as if on another machine, with its own directory, umask and time of day.
 #[cfg(unix)]
 fn package(out: &std::path::Path, umask: &str, words: &[&str]) {
     let output = std::process::Command::new("bash")

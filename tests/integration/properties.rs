@@ -1,6 +1,9 @@
-//! What holds for every cluster: the order of its objects and what lies beside the question change
-//! nothing, a kind that was not read makes no verdict milder, an empty node can be drained, and one
-//! more Ready replica elsewhere is no harm.
+//! Property tests that must hold for every cluster:
+//!
+//! - The order of objects and unrelated objects do not change the result.
+//! - A kind that was not read never improves the verdict.
+//! - An empty node is safe to drain.
+//! - One more Ready replica on another node never worsens the verdict.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -46,7 +49,7 @@ fn nodes(objects: &[Value]) -> Vec<String> {
     nodes.map(|node| node["metadata"]["name"].as_str().unwrap().to_owned()).collect()
 }
 
-/// What was read of a cluster; of kinds that are withheld nothing is known, and of others all.
+/// Builds a snapshot in which the `withheld` kinds are unread and all others are complete.
 fn read(objects: &[Value], withheld: &[Kind]) -> Snapshot {
     let mut documents: Vec<Value> = objects
         .iter()
@@ -70,7 +73,7 @@ fn find(snapshot: &Snapshot) -> Found<'_> {
     }
 }
 
-/// The documents of the views, about the whole cluster.
+/// Returns the `placement`, `pdb` and `leases` documents for the whole cluster.
 fn views(objects: &[Value], withheld: &[Kind]) -> [Value; 3] {
     let snapshot = read(objects, withheld);
     let found = find(&snapshot);
@@ -91,7 +94,7 @@ fn views(objects: &[Value], withheld: &[Kind]) -> [Value; 3] {
     ]
 }
 
-/// The document about a drain.
+/// Returns the preflight document for `node`.
 fn ask(objects: &[Value], node: &str, force: bool, withheld: &[Kind]) -> Value {
     let snapshot = read(objects, withheld);
     let found = find(&snapshot);
@@ -116,8 +119,8 @@ fn ask(objects: &[Value], node: &str, force: bool, withheld: &[Kind]) -> Value {
     serde_json::to_value(assess(&snapshot, &found, &request)).unwrap()
 }
 
-/// The budget's command to let go what it holds, carried out; with the status that the disruption
-/// controller then writes.
+/// Applies a suggested `kubectl patch pdb` command, and updates the status as the disruption
+/// controller would. Returns the objects and the PDB's name, or `None` for other commands.
 fn patched(objects: &[Value], command: &str) -> Option<(Vec<Value>, String)> {
     let words: Vec<&str> = command.split(' ').collect();
     let ["kubectl", "patch", "pdb", name, "-n", namespace, "--type=merge", "-p", patch] = words[..]
@@ -169,8 +172,8 @@ fn a_budget_that_is_patched_as_told_holds_up_no_drain() {
     assert!(tried > 5, "{tried} budgets were patched");
 }
 
-/// Objects that no drain of an existing node depends on. (A namespace is one that webhooks are
-/// called for.)
+/// Returns objects that cannot affect the drain of an existing node. A Namespace is not among them,
+/// because webhooks can match it.
 fn beside_the_point() -> Vec<Value> {
     let metadata = json!({"name": "beside", "namespace": "beside"});
     let template = json!({"metadata": {"labels": {"beside": "yes"}}, "spec": {"containers": [{"name": "main", "image": "main"}]}});
@@ -192,9 +195,8 @@ fn empty_node() -> Value {
         "status": {"allocatable": {"cpu": "1", "memory": "1Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}})
 }
 
-/// A Deployment's ReplicaSet, by its place, of which a Ready pod could run on any other node as
-/// well: it neither spreads, wants or shuns company, nor binds ports of a node, nor is bound to
-/// nodes or volumes.
+/// Returns the indexes of the Deployments' ReplicaSets that have a Ready pod which could run on any
+/// node: it has no spread, affinity, host ports, node constraints or volumes.
 fn free_to_move(objects: &[Value]) -> Vec<usize> {
     let free = |set: &Value| {
         let spec = &set["spec"]["template"]["spec"];
@@ -234,8 +236,8 @@ fn ready_pod_of<'a>(objects: &'a [Value], set: &Value) -> Option<&'a Value> {
     })
 }
 
-/// The cluster with one more Ready replica of a ReplicaSet, on a node added for it; the budgets as
-/// the disruption controller then has them.
+/// Adds a Ready replica of a ReplicaSet on a new node, and updates the status of its PDBs as the
+/// disruption controller would.
 fn with_standby(objects: &[Value], set: usize) -> Vec<Value> {
     let mut standby = ready_pod_of(objects, &objects[set]).unwrap().clone();
     let (labels, namespace) =

@@ -1,6 +1,5 @@
-//! The reference and the man pages are those of the command line, the page of drainers that of their
-//! table. `BLESS=1 cargo test --test
-//! reference` writes them anew.
+//! Checks that the reference and the man pages match the CLI definition, and that the page on
+//! drainers matches their table. `BLESS=1 cargo test --test integration reference::` updates them.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -17,15 +16,14 @@ fn folder(name: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("docs").join(name)
 }
 
-/// The command line without `help`, with the names by which people call the commands.
+/// Builds the CLI definition with the names that users type, and without the `help` subcommand.
 fn command() -> Command {
     let mut command = help::command().disable_help_subcommand(true);
     command.build();
     command
 }
 
-/// Every command with its name, such as `values lint`; one that only has others below it is not
-/// itself there.
+/// Returns the visible leaf commands with their full names, such as `values lint`.
 fn commands(parent: &Command) -> Vec<(String, Command)> {
     let mut found = Vec::new();
     for command in parent
@@ -129,7 +127,7 @@ fn reference() -> String {
     text
 }
 
-/// What is known of each drainer.
+/// Renders `docs/drainers.md`.
 fn drainers() -> String {
     let mut text = String::from(
         "<!-- Written by `BLESS=1 cargo test --test integration reference::`. -->\n\n# Who drains nodes\n\n\
@@ -208,7 +206,7 @@ fn pods(drainer: &Drainer) -> String {
     }
 }
 
-/// One table for each heading.
+/// Appends one table of arguments for each help heading.
 fn arguments(text: &mut String, command: &Command, global: bool) {
     let shown =
         |arg: &&Arg| arg.is_global_set() == global && !arg.is_hide_set() && arg.get_id() != "help";
@@ -225,7 +223,7 @@ fn arguments(text: &mut String, command: &Command, global: bool) {
         {
             let long =
                 arg.get_long_help().or(arg.get_help()).map(ToString::to_string).unwrap_or_default();
-            // A row has room for the names of the values alone.
+            // A table row has room only for the names of the values, not their descriptions.
             let (help, listed) = long.split_once("\n\n- ").unwrap_or((&long, ""));
             let mut help = help.replace("\n\n", ". ").trim_end_matches('.').to_owned();
             let values: Vec<String> =
@@ -251,7 +249,7 @@ fn arguments(text: &mut String, command: &Command, global: bool) {
     }
 }
 
-/// As in the help: `-o, --output <FORMAT>`.
+/// Formats an argument as the help does: `-o, --output <FORMAT>`.
 fn spelled(arg: &Arg) -> String {
     match (arg.get_short(), arg.get_long()) {
         (Some(short), Some(_)) => format!("-{short}, {arg}"),

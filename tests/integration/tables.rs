@@ -1,4 +1,4 @@
-//! The tables of `docs/` name states that are there and that show what the tables say.
+//! Checks that the test states named in the tables of `docs/` exist and expect what the tables say.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -6,13 +6,13 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-/// What is expected of a state, or of a case of one: its verdict, findings and reports.
+/// The expected verdict and findings of a state or a case, and the public reports that it covers.
 struct Expected {
     verdict: String,
     findings: Vec<String>,
     absent: Vec<String>,
     reports: BTreeSet<String>,
-    /// Findings that views must have and must not have, by view.
+    /// The required and the forbidden finding codes of each view.
     views: BTreeMap<String, (Vec<String>, Vec<String>)>,
 }
 
@@ -20,12 +20,12 @@ fn root(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
 }
 
-/// The text of a code span, or nothing.
+/// Returns the content of a code span, or an empty string if `cell` is not one.
 fn code(cell: &str) -> &str {
     cell.strip_prefix('`').and_then(|cell| cell.strip_suffix('`')).unwrap_or_default()
 }
 
-/// The cells of all rows of a page, without the headers.
+/// Returns the cells of all table rows of a page, without the headers.
 fn rows(page: &str) -> Vec<Vec<String>> {
     let text = fs::read_to_string(root(page)).expect(page);
     let lines: Vec<&str> = text.lines().collect();
@@ -70,8 +70,8 @@ fn expected(of: &Value, reports: &Value) -> Expected {
     }
 }
 
-/// By name: the states of the control plane, and as `FILE: CASE` the questions asked about clusters
-/// in files.
+/// Returns the expectations of the control-plane states by name, and of the offline cases by `FILE:
+/// CASE`.
 fn states() -> BTreeMap<String, Expected> {
     let mut states = BTreeMap::new();
     for folder in ["tests/control_plane/states", "tests/clusters"] {
@@ -94,7 +94,7 @@ fn states() -> BTreeMap<String, Expected> {
     states
 }
 
-/// Where the links of a cell lead.
+/// Returns the targets of the Markdown links in `cell`.
 fn links(cell: &str) -> BTreeSet<String> {
     let ends = cell.split("](").skip(1);
     ends.filter_map(|rest| Some(rest.split_once(')')?.0.to_owned())).collect()

@@ -1,11 +1,11 @@
-//! Small clusters whose drain is known, told by the binary: what a webhook that nobody answers
-//! breaks besides the creation of pods, and what a flag or a priority changes.
+//! Runs the binary on small clusters with a known result. Covers what an unavailable webhook breaks
+//! apart from pod creation, and the effects of flags and priorities.
 
 use std::process::Command;
 
 use serde_json::{Value, json};
 
-/// A ready node with room.
+/// Builds a Ready node with free capacity.
 fn node(name: &str, cpu: &str) -> Value {
     json!({"apiVersion": "v1", "kind": "Node",
         "metadata": {"name": name, "labels": {"kubernetes.io/hostname": name}},
@@ -56,7 +56,7 @@ fn budget(name: &str, max_unavailable: u32) -> Value {
         "spec": {"maxUnavailable": max_unavailable, "selector": {"matchLabels": {"app": name}}}})
 }
 
-/// The answer for a drain of `n1` of a cluster with `n1` and `n2`.
+/// Returns the preflight document for `n1`, in a cluster with the nodes `n1` and `n2`.
 fn drain(objects: Vec<Value>, flags: &[&str]) -> Value {
     let mut items = vec![
         json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "app", "labels": {"kubernetes.io/metadata.name": "app"}}}),
@@ -78,7 +78,7 @@ fn drain(objects: Vec<Value>, flags: &[&str]) -> Value {
     serde_json::from_slice(&output.stdout).unwrap()
 }
 
-/// Verdict and outcome of a drain of a Deployment on both nodes, with these objects besides.
+/// Returns the verdict and the outcome for `objects` plus a Deployment with a pod on each node.
 fn two_replicas(mut objects: Vec<Value>) -> (String, String) {
     objects.extend(deployment("web", &["n1", "n2"], &plain()));
     told(&drain(objects, &[]))
@@ -142,9 +142,9 @@ fn a_node_that_cannot_be_cordoned() {
     let document = drain(objects.clone(), &[]);
     assert_eq!(told(&document), both("at-risk", "finishes"));
     assert!(document.to_string().contains("n1 is not cordoned"), "{document}");
-    // The worst that can become of it: that it comes back.
+    // In the worst case, the replacement is scheduled on the drained node again.
     assert_eq!(document["evictions"][0]["replacement"]["nodes"], json!(["n1"]));
-    // One that is cordoned already is not patched.
+    // kubectl does not patch a node that is already cordoned.
     objects.push(
         json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1"}, "spec": {"unschedulable": true},
         "status": {"conditions": [{"type": "Ready", "status": "True"}]}}),
@@ -204,7 +204,7 @@ fn a_replacement_on_a_node_that_is_not_ready() {
     let mut objects = deployment("web", &["n1", "n1"], &spec);
     objects.push(budget("web", 1));
     assert_eq!(told(&drain(objects.clone(), &[])), both("safe", "finishes"));
-    // No kubelet starts it there, so it never refills the budget.
+    // No kubelet starts the replacement there, so the PDB never allows another eviction.
     objects.push(json!({"apiVersion": "v1", "kind": "Node",
         "metadata": {"name": "n2", "labels": {"kubernetes.io/hostname": "n2"}},
         "spec": {"taints": [{"key": "node.kubernetes.io/not-ready", "effect": "NoSchedule"}]},

@@ -1,5 +1,5 @@
-//! The words of the help and the docs, and the advice of `verify`. Those of answers are held in
-//! `offline/wording.rs`.
+//! Checks the wording of the help and the docs, and the advice of `verify`. `offline/wording.rs`
+//! checks the wording of command output.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -44,7 +44,7 @@ fn docs_and_explanations_use_the_words_of_kubernetes() {
         folders.into_iter().flatten().map(|file| file.unwrap().path()).chain(["README.md".into()]);
     let mut wrong = Vec::new();
     for file in files.filter(|file| file.extension().is_some_and(|ending| ending == "md")) {
-        // What is quoted within a line is the name of a test or a field.
+        // Skip inline code, which holds the names of tests and fields.
         let text = fs::read_to_string(&file).unwrap();
         let words = style::avoided(
             &Vec::from_iter(text.lines().flat_map(|line| line.split('`').step_by(2))).join(" "),
@@ -62,7 +62,7 @@ fn recorded() -> impl Iterator<Item = String> {
     files.into_iter().map(|file| file.to_str().unwrap().to_owned())
 }
 
-/// The changes that `verify` advises, beside those that belong into Helm values.
+/// Returns the kubectl commands that `verify` suggests, without changes to Helm values.
 fn advised(file: &str, with: &BTreeSet<String>) -> BTreeSet<String> {
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .args(["verify", "-o", "json", "-f", file, "--complete"])
@@ -92,7 +92,7 @@ fn what_verify_advises_leaves_nothing_to_advise() {
         }
         tried += 1;
         let mut left: Vec<String> = advised(&file, &first).difference(&first).cloned().collect();
-        // Only more than one replica can have a PDB.
+        // A PDB is suggested only once there are several replicas, so it may follow a scale-up.
         if first.iter().any(|command| command.starts_with("kubectl scale ")) {
             left.retain(|command| !command.starts_with("kubectl create poddisruptionbudget "));
         }

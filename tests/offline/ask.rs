@@ -60,12 +60,12 @@ pub struct Answer {
 }
 
 impl Answer {
-    /// The verdict, or `none` without a document.
+    /// Returns the verdict, or `none` if there is no document.
     pub fn verdict(&self) -> &str {
         self.document.as_ref().and_then(|document| document["verdict"].as_str()).unwrap_or("none")
     }
 
-    /// The document. It is an error if there is none.
+    /// Returns the document, or an error if there is none.
     pub fn required(&self) -> Result<&Value, Failed> {
         let missing = || format!("no document, exit {}: {}", self.exit, self.errors).into();
         self.document.as_ref().ok_or_else(missing)

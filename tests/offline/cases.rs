@@ -1,4 +1,4 @@
-//! Small states, each asked one or more questions.
+//! Runs the cases in `clusters/*.yaml`. Each file has a small cluster and one or more cases.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -12,22 +12,22 @@ use serde_json::{Map, Value, json};
 use crate::ask::{Formats, Input};
 use crate::{each, finish, name_of, withheld, wording};
 
-/// The first document of a state.
+/// The first YAML document of a file, which describes the cluster and its cases.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct Cluster {
     /// Ready nodes with 16 cpu, 64Gi and room for 110 pods.
     nodes: Vec<String>,
-    /// Namespaces with an object of their own, besides those of `run`.
+    /// Namespaces to create in addition to those in `run`.
     #[serde(default)]
     namespaces: Vec<String>,
-    /// `namespace/name` of a Deployment to what it runs.
+    /// Deployments to generate, by `namespace/name`.
     #[serde(default)]
     run: BTreeMap<String, Run>,
     /// Flags for the comparison with `--each`. A cluster with several installations must name one.
     #[serde(default)]
     each_flags: Vec<String>,
-    /// What is asked, by what it shows.
+    /// The cases, by title.
     cases: BTreeMap<String, Case>,
 }
 
@@ -46,13 +46,13 @@ struct Run {
     /// Whether the pods are not Ready.
     #[serde(default)]
     unready: bool,
-    /// Fields of the pods alone, merged: metadata, spec, status.
+    /// Fields to merge into every pod but not the template: metadata, spec, status.
     #[serde(default)]
     pod: Value,
-    /// The same for single pods, in their order.
+    /// Fields to merge into individual pods, in the order of `on`.
     #[serde(default)]
     each: Vec<Value>,
-    /// Fields of the Deployment alone, merged.
+    /// Fields to merge into the Deployment only.
     #[serde(default)]
     deployment: Value,
 }
@@ -60,39 +60,39 @@ struct Run {
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct Case {
-    /// Public reports of what the case shows, as `docs/reports.md` links them.
+    /// Public reports of the problem, as linked in `docs/reports.md`.
     #[serde(default)]
     #[allow(dead_code, reason = "the table of reports is held against the files")]
     reports: Vec<String>,
-    /// Arguments of `drain-preflight`, or of the command that comes first.
+    /// Arguments of `drain-preflight`, or another command followed by its arguments.
     ask: Vec<String>,
     verdict: Option<String>,
     outcome: Option<String>,
     exit: i32,
-    /// Codes of findings that must be there; with a severity as `code: severity`.
+    /// Required finding codes, each optionally written as `code: severity`.
     #[serde(default)]
     findings: Vec<Value>,
-    /// Codes that must not be there.
+    /// Forbidden finding codes.
     #[serde(default)]
     absent: Vec<String>,
-    /// Parts of what is said to affect the verdict without having been assessed.
+    /// Substrings of `notAssessed` entries that must affect the verdict.
     #[serde(default)]
     not_assessed: Vec<String>,
-    /// Kinds of which the answer supposes something instead.
+    /// Kinds that the result must state an assumption about.
     #[serde(default)]
     assumed: Vec<String>,
-    /// JSON pointers into the document, and what is there.
+    /// Expected values in the document, by JSON pointer.
     #[serde(default)]
     document: BTreeMap<String, Value>,
-    /// A part of what is printed on standard error.
+    /// An expected substring of standard error.
     #[serde(default)]
     says: String,
-    /// Kinds that the files do not hold, so without `--complete`.
+    /// Kinds to leave out of the input. If there are any, `--complete` is not passed.
     #[serde(default)]
     without: Vec<String>,
 }
 
-/// One trial for each question.
+/// Returns one trial for each case, and one for the comparison with `--each`.
 pub fn trials(file: &Path) -> Vec<Trial> {
     let text =
         fs::read_to_string(file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
@@ -174,7 +174,7 @@ impl Run {
     }
 }
 
-/// Puts the fields of one value over those of another.
+/// Merges `from` into `into` recursively. A `null` in `from` changes nothing.
 fn merge(into: &mut Value, from: &Value) {
     match (into, from) {
         (_, Value::Null) => {}

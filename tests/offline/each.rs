@@ -51,7 +51,7 @@ pub fn check(flags: &[String], input: &Input) -> Result<(), Failed> {
             }
             if finding["severity"] != "info" {
                 let certain = |finding: &Value| finding["certainty"] == "certain";
-                // What follows from a workload that goes down matters less than the workload.
+                // These findings result from a workload's outage, so they rank below it.
                 let follows = [
                     "apiservice-unserved",
                     "conversion-webhook-unserved",
@@ -73,7 +73,7 @@ pub fn check(flags: &[String], input: &Input) -> Result<(), Failed> {
                 }
                 let mut finding = finding.clone();
                 finding["node"] = json!(name);
-                // A capture ends with the question that was asked.
+                // A suggested snapshot command ends with the original command line.
                 if let Some(command) = finding["remedy"]["command"].as_str() {
                     let asked = command
                         .replace(&format!("drain-preflight {name} "), "drain-preflight --each ");
@@ -113,7 +113,7 @@ pub fn check(flags: &[String], input: &Input) -> Result<(), Failed> {
         texts.sort();
         texts
     };
-    // What helps is searched for where a node is asked about alone.
+    // Only a single-node preflight searches for fixes, so remedies are not compared.
     let without_remedies = |findings: &[Value]| -> Vec<Value> {
         let mut findings = findings.to_vec();
         findings.iter_mut().for_each(|finding| finding["remedy"] = Value::Null);
@@ -131,7 +131,7 @@ pub fn check(flags: &[String], input: &Input) -> Result<(), Failed> {
     finish(problems)
 }
 
-/// Whether a finding only costs replicas of a workload that keeps a Ready pod.
+/// Returns whether a finding only costs replicas of a workload that keeps a Ready pod.
 fn stays_up(document: &Value, finding: &Value) -> bool {
     let mut losses = document["losses"].as_array().into_iter().flatten();
     let its = |loss: &Value| {

@@ -59,14 +59,14 @@ fn name_of(file: &Path) -> String {
     file.file_stem().unwrap_or_default().to_string_lossy().into_owned()
 }
 
-/// The priority classes that the API server makes itself, so that every capture holds them.
+/// Returns the PriorityClasses that the API server creates itself, which every capture contains.
 fn system_classes() -> [Value; 2] {
     [("system-cluster-critical", 2_000_000_000), ("system-node-critical", 2_000_001_000)].map(
         |(name, value)| json!({"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": name}, "value": value}),
     )
 }
 
-/// The exit code that a verdict has without `--fail-on`.
+/// Returns the exit code for a verdict when `--fail-on` is not given.
 fn exit_of(verdict: &str) -> i32 {
     match verdict {
         "safe" => 0,

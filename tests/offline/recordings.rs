@@ -1,4 +1,4 @@
-//! Clusters recorded from a real control plane, each with what the real drain then did.
+//! Tests on clusters recorded from a real control plane, each with the result of the real drain.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -60,8 +60,8 @@ impl RecordingFile {
         self.parsed.get_or_init(|| Recording::read(&self.path))
     }
 
-    /// Whether this recording is in a sample of one in `ratio`. That depends only on its name, so a
-    /// new recording does not change which others are tested. `ALL=1` selects all.
+    /// Returns whether this recording is in a sample of one in `ratio`. That depends only on its
+    /// name, so a new recording does not change which others are tested. `ALL=1` selects all.
     pub fn in_sample(&self, ratio: u32) -> bool {
         crate::sample::contains(&self.name, ratio) || crate::sample::exhaustive()
     }
@@ -86,7 +86,8 @@ impl Recording {
         Self { input: Input::new(objects), state }
     }
 
-    /// The nodes and flags of the drain. The preflight assumes two flags that kubectl does not.
+    /// Returns the nodes and flags of the drain. The preflight turns on two flags by default that
+    /// kubectl does not, so these are set to false unless the drain used them.
     pub fn arguments(&self) -> Vec<String> {
         let Some(Step::Drain(Drain { nodes, flags })) = self.state.steps.last() else {
             panic!("{}: the last step is not a drain", self.state.title);
@@ -100,7 +101,7 @@ impl Recording {
         arguments
     }
 
-    /// The same with `--complete`.
+    /// Returns `arguments` plus `--complete`.
     pub fn complete_arguments(&self) -> Vec<String> {
         [self.arguments(), vec!["--complete".to_owned()]].concat()
     }

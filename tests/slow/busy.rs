@@ -1,4 +1,4 @@
-//! Answers on busy clusters: how their time grows, and that large drains get complete advice.
+//! Checks on busy clusters how time and memory grow, and that large drains get complete advice.
 
 #[path = "../../benches/busy/cluster.rs"]
 mod cluster;
@@ -11,7 +11,7 @@ use serde_json::Value;
 use tempfile::NamedTempFile;
 use wait4::Wait4;
 
-/// A cluster that is so many percent full.
+/// Writes a cluster that is `full` percent full.
 fn cluster_of(nodes: usize, full: u32) -> NamedTempFile {
     written(Busy { nodes, full, seed: 1 })
 }
@@ -34,14 +34,14 @@ fn tool(words: &[&str], cluster: &NamedTempFile) -> Command {
     tool
 }
 
-/// The preflight of the first nodes.
+/// Builds a preflight command for the first `nodes` nodes.
 fn preflight(nodes: usize, flags: &[&str], cluster: &NamedTempFile) -> Command {
     let mut tool = tool(&["drain-preflight"], cluster);
     tool.args((0..nodes).map(cluster::node_name)).args(flags);
     tool
 }
 
-/// The shorter of two runs: other work on the machine only adds to a time.
+/// Returns the lower CPU time of two runs, because other load on the machine only adds time.
 fn cpu_seconds(mut tool: Command, exit_code: i32) -> f64 {
     let mut once = || {
         let ended = tool.stdout(Stdio::null()).spawn().unwrap().wait4().unwrap();
@@ -129,7 +129,7 @@ fn the_clusters_of_tried_changes_are_not_kept() {
     assert!(ratio < 1.8, "a preflight needs {ratio:.2} times the memory of reading the cluster");
 }
 
-/// There are more of them than can be tried.
+/// The cluster has more findings than the search can try fixes for.
 #[test]
 fn each_note_keeps_its_own_fix() {
     let document = document(tool(&["placement", "-A"], &cluster_of(50, 80)));

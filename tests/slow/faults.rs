@@ -1,5 +1,5 @@
-//! Every list that a command makes, in trouble: the answer stays, or becomes `unknown` and says
-//! why; never a milder one.
+//! Injects faults into every list request of a command. The verdict must stay the same, or become
+//! `unknown` and name the cause. It must never improve.
 
 use std::collections::BTreeSet;
 use std::process::{Command, Stdio};
@@ -14,14 +14,13 @@ use gpustack_ha::cluster::kinds::Kind;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-/// The time limit of one request; a run has some more, for what it asks again.
+/// The timeout of one request. A whole run can take longer because of retries.
 const LIMIT: Duration = Duration::from_secs(5);
 
-/// A drain that asks for every kind: its pod uses a claim of each sort, and runs with a class of
-/// each.
+/// A cluster whose drain reads every kind: its pod uses every type of claim and of class.
 const EVERYTHING: &str = include_str!("faults/everything.yaml");
 
-/// What goes wrong with a list.
+/// A way in which a list request misbehaves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Fault {
     Unauthorized,
@@ -58,12 +57,12 @@ const FAULTS: &[Fault] = &[
 ];
 
 impl Fault {
-    /// Whether the list can still be read, so that the answer must be the same.
+    /// Returns whether the list is still readable, so that the verdict must not change.
     fn harmless(self) -> bool {
         matches!(self, Self::Busy | Self::Nulls)
     }
 
-    /// Whether it is asked again, or waited for, before it is given up.
+    /// Returns whether the client retries or waits for a timeout before it gives up.
     fn slow(self) -> bool {
         matches!(self, Self::Broken | Self::Cut | Self::Endless | Self::Silent)
     }
@@ -91,7 +90,7 @@ impl Fault {
                 "",
                 "the server could not find the requested resource",
             )),
-            // The first page, and then never the rest.
+            // Serve the first page, then reject every continue token.
             Self::Gone if asked.token.is_none() => {
                 Reply::Bytes(json_answer("200 OK", &list("500", &[])))
             }
@@ -170,12 +169,12 @@ impl Fault {
     }
 }
 
-/// One more piece of a body in pieces.
+/// Encodes `text` as one chunk of a chunked HTTP body.
 fn begun_more(text: &str) -> Vec<u8> {
     format!("{:x}\r\n{text}\r\n", text.len()).into_bytes()
 }
 
-/// What came of a run.
+/// The result of running the binary.
 struct Outcome {
     exit: Option<i32>,
     document: Option<Value>,
@@ -211,12 +210,12 @@ fn documents(text: &str) -> Vec<Value> {
     serde_saphyr::from_multiple(text).unwrap()
 }
 
-/// What is wrong with the answer under a fault.
+/// Returns what is wrong with the result under `fault`. `full` is the verdict without faults.
 fn problem(full: &str, kind: Kind, fault: Fault, found: &Outcome) -> Option<String> {
     if found.errors.contains("panicked") || !matches!(found.exit, Some(0..=3)) {
         return Some(format!("exit {:?}: {}", found.exit, found.errors));
     }
-    // Pauses before asking again, and a request that has its time more than once.
+    // Allow for retry delays, and for a request that times out more than once.
     if found.took > Duration::from_secs(90) {
         return Some(format!("took {:?}", found.took));
     }
@@ -231,7 +230,7 @@ fn problem(full: &str, kind: Kind, fault: Fault, found: &Outcome) -> Option<Stri
     if found.verdict() == full {
         return None;
     }
-    // Workloads that are added have no ready replica.
+    // The workloads that this fault adds have no Ready replica.
     if fault == Fault::Bare && (full, found.verdict()) == ("safe", "at-risk") {
         return None;
     }
@@ -281,7 +280,7 @@ fn no_fault_makes_an_answer_milder() {
         let asked: BTreeSet<Kind> =
             server.asked.lock().unwrap().iter().map(|asked| asked.kind).collect();
         for kind in asked {
-            // What only takes its time is waited for once a kind.
+            // Run the slow faults on only one cluster, which covers each kind once.
             let faults = FAULTS.iter().filter(|fault| *name == "all" || !fault.slow());
             cases.extend(
                 faults.map(|fault| (*name, objects, *command, verdict.clone(), kind, *fault)),
@@ -289,7 +288,7 @@ fn no_fault_makes_an_answer_milder() {
         }
     }
     let (next, problems) = (AtomicUsize::new(0), Mutex::new(Vec::new()));
-    // Most of them wait.
+    // Most cases only wait, so use more threads than there are cores.
     std::thread::scope(|scope| {
         for _ in 0..24 {
             scope.spawn(|| {
@@ -330,7 +329,7 @@ fn a_hundred_thousand_objects_change_nothing() {
             if asked.kind != kind || asked.node.is_some() {
                 return Reply::Asked;
             }
-            // The real ones on the last page.
+            // The real objects are on the last page.
             let number: usize = asked.token.as_ref().map_or(0, |token| token.parse().unwrap());
             let (items, token) = if number == 200 {
                 let first = Asked { token: None, ..asked.clone() };
@@ -374,10 +373,10 @@ fn what_is_asked_for_is_what_explain_rbac_prints() {
             printed.insert((rule["apiGroups"][0].to_string(), resource.to_string()));
         }
     }
-    // The server here keeps no account of kubeadm's configuration, which is no kind of the
-    // snapshot.
+    // The test server does not log the request for kubeadm's ConfigMap, because ConfigMap is not a
+    // snapshot kind.
     assert!(printed.remove(&(json!("").to_string(), json!("configmaps").to_string())));
-    // These are read where something shows that there are any.
+    // These kinds are read only if the cluster shows signs of using them.
     for (group, plural) in [("karpenter.sh", "nodeclaims"), ("cluster.x-k8s.io", "machines")] {
         assert!(printed.remove(&(json!(group).to_string(), json!(plural).to_string())));
     }

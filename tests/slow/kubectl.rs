@@ -1,4 +1,4 @@
-//! As a plugin: under the real kubectl, installed by the real krew, completed by a real shell.
+//! Tests the binary as a plugin, with the real kubectl, krew and bash.
 
 #[path = "../control_plane/components.rs"]
 mod components;
@@ -20,7 +20,7 @@ const BINARY: &str = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
 const EXAMPLE: &str = "examples/high-availability.yaml";
 const KREW: &str = "v0.4.3";
 
-/// A home with kubectl on its path, and nothing of the caller's.
+/// An isolated home directory with kubectl on its `PATH`.
 struct Home {
     folder: TempDir,
     path: OsString,
@@ -59,20 +59,20 @@ impl Home {
         self.command(self.file("bin/kubectl")).args(words).output().unwrap()
     }
 
-    /// What kubectl prints, if it ends well.
+    /// Runs kubectl, asserts that it succeeds, and returns its output.
     #[track_caller]
     fn kubectl(&self, words: &[&str]) -> String {
         succeeds(&self.run(words))
     }
 
-    /// What kubectl would complete, with the directive as the last line.
+    /// Returns kubectl's completions. The last line is the shell directive.
     #[track_caller]
     fn complete(&self, words: &[&str]) -> Vec<String> {
         let text = self.kubectl(&[&["__complete", "gpustack-ha"], words].concat());
         text.lines().map(|line| line.split('\t').next().unwrap().to_owned()).collect()
     }
 
-    /// A kubeconfig with the one context `live`, for a server.
+    /// Writes a kubeconfig for `server` with a single context, `live`.
     fn kubeconfig(&self, server: &str) -> PathBuf {
         let file = self.file("config");
         let text = format!(
@@ -83,7 +83,7 @@ impl Home {
         file
     }
 
-    /// The binary and its second name, on the path.
+    /// Puts the binary and its `kubectl_complete-` link on `PATH`.
     fn link_both(&self) {
         symlink(BINARY, self.file("bin/kubectl-gpustack_ha")).unwrap();
         let output = self
@@ -102,8 +102,8 @@ fn succeeds(output: &Output) -> String {
     text(&output.stdout)
 }
 
-/// An HTTP server on loopback that answers each request for a path with what the function gives, or
-/// 404.
+/// Starts an HTTP server on loopback and returns its URL. It responds with what `answer` returns
+/// for the request path, or with 404.
 fn serve(answer: impl Fn(&str) -> Option<Vec<u8>> + Send + 'static) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
@@ -231,7 +231,7 @@ fn each_key_of_k9s_asks_its_cluster_and_fills_the_pager() {
     let plugins: serde_yaml::Value =
         serde_yaml::from_str(&fs::read_to_string("plugins.yaml").unwrap()).unwrap();
     for (name, plugin) in plugins["plugins"].as_mapping().unwrap() {
-        // k9s puts these in by itself, in the script as well.
+        // k9s substitutes these variables itself, even inside the script.
         let args = plugin["args"].as_sequence().unwrap().iter().map(|arg| {
             arg.as_str()
                 .unwrap()
@@ -250,7 +250,7 @@ fn each_key_of_k9s_asks_its_cluster_and_fills_the_pager() {
 
 // krew
 
-/// The folder with krew and its validator; builds them first if they are not there.
+/// Returns the directory with krew and its manifest validator, building them if needed.
 fn krew() -> PathBuf {
     const PROGRAMS: [&str; 2] = ["krew", "validate-krew-manifest"];
     let cache = components::cache_root().unwrap().join("kubectl-gpustack_ha");
@@ -278,7 +278,7 @@ fn krew_installs_upgrades_and_removes() {
     let served = site.clone();
     let uri = serve(move |path| fs::read(served.join(path.trim_start_matches('/'))).ok());
 
-    // The test's own binary stands for one of the `dist` profile.
+    // The test binary stands in for one built with the `dist` profile.
     let package = |version: &str, words: &[&str]| {
         let mut command = home.command("krew/package.sh");
         command.args(words).env("OUT", &site).env("VERSION", version).env("URI", &uri);
@@ -290,12 +290,12 @@ fn krew_installs_upgrades_and_removes() {
     let manifest = site.join("gpustack-ha.yaml");
     let manifest = manifest.to_str().unwrap();
 
-    // It also installs every platform of the manifest from its address, and looks for a license.
+    // The validator also installs each platform from its URL and checks for a license.
     let validate =
         home.command(krew.join("validate-krew-manifest")).args(["-manifest", manifest]).output();
     succeeds(&validate.unwrap());
 
-    // krew does little without an index.
+    // Most krew commands need an index.
     let git = |words: &[&str]| {
         let identity = [
             "-c",
@@ -329,7 +329,7 @@ fn krew_installs_upgrades_and_removes() {
     home.kubectl(&["krew", "uninstall", "gpustack-ha"]);
     assert!(!home.run(&preflight).status.success());
 
-    // From the index, as other plugins are.
+    // Install from the index, like any other plugin.
     home.kubectl(&["krew", "install", "gpustack-ha"]);
     let said = home.kubectl(&["gpustack-ha", "completion", "install"]);
     assert!(said.contains("krew/bin/kubectl_complete-gpustack_ha (made)"), "{said}");

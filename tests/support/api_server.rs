@@ -1,4 +1,4 @@
-//! A small API server on loopback: it lists objects in pages, and can be told to fail.
+//! A fake API server on loopback that serves paginated lists and can inject faults.
 
 use std::io::{BufRead, BufReader, Write};
 use std::net::{TcpListener, TcpStream};
@@ -8,19 +8,19 @@ use std::sync::{Arc, Mutex};
 use gpustack_ha::cluster::kinds::Kind;
 use serde_json::{Value, json};
 
-/// What it answers to a request.
+/// The server's response to a list request.
 pub enum Reply {
-    /// What is asked for.
+    /// The normal response with the requested objects.
     Asked,
-    /// These bytes, and then the end of the connection.
+    /// Sends these bytes and closes the connection.
     Bytes(Vec<u8>),
-    /// These bytes, and then nothing while the connection stays.
+    /// Sends these bytes and then stalls with the connection open.
     Hold(Vec<u8>),
-    /// The first bytes once, and the others over and over.
+    /// Sends the first bytes once, then repeats the second forever.
     Endless(Vec<u8>, Vec<u8>),
 }
 
-/// A list that is asked for.
+/// A list request.
 #[derive(Clone, Debug)]
 pub struct Asked {
     pub kind: Kind,
@@ -28,18 +28,18 @@ pub struct Asked {
     pub node: Option<String>,
     /// The continue token.
     pub token: Option<String>,
-    /// How often this kind's lists were asked for before.
+    /// Number of earlier list requests for this kind.
     pub before: usize,
 }
 
-/// The server; it lives as long as the process.
+/// A running server. It stops only when the process exits.
 pub struct ApiServer {
     pub address: String,
     pub asked: Arc<Mutex<Vec<Asked>>>,
 }
 
 impl ApiServer {
-    /// Serves the objects, unless `reply` says otherwise for a list.
+    /// Starts serving `objects`. `reply` chooses the response to each list request.
     pub fn start(
         objects: Vec<Value>,
         reply: impl Fn(&Asked) -> Reply + Send + Sync + 'static,
@@ -57,7 +57,7 @@ impl ApiServer {
         Self { address, asked }
     }
 
-    /// A kubeconfig for it in the folder, as an argument.
+    /// Writes a kubeconfig into `folder` and returns the `--kubeconfig` argument for it.
     pub fn kubeconfig(&self, folder: &Path) -> String {
         let path = folder.join("kubeconfig");
         let text = format!(
@@ -70,7 +70,7 @@ impl ApiServer {
     }
 }
 
-/// An answer with a body; the clock stands still.
+/// Builds an HTTP response with a fixed `Date` header.
 pub fn answer(status: &str, headers: &str, body: &str) -> Vec<u8> {
     format!(
         "HTTP/1.1 {status}\r\nDate: Thu, 01 Jan 2026 00:00:30 GMT\r\nConnection: \
@@ -80,19 +80,19 @@ pub fn answer(status: &str, headers: &str, body: &str) -> Vec<u8> {
     .into_bytes()
 }
 
-/// An answer in JSON.
+/// Builds an HTTP response with a JSON body.
 pub fn json_answer(status: &str, body: &Value) -> Vec<u8> {
     answer(status, "Content-Type: application/json\r\n", &body.to_string())
 }
 
-/// What an API server says when it refuses.
+/// Builds an error response with a Kubernetes `Status` body.
 pub fn refusal(status: &str, headers: &str, message: &str) -> Vec<u8> {
     let code: u16 = status[..3].parse().unwrap();
     let body = json!({"kind": "Status", "apiVersion": "v1", "status": "Failure", "message": message, "code": code});
     answer(status, &format!("Content-Type: application/json\r\n{headers}"), &body.to_string())
 }
 
-/// A 403 as RBAC gives it.
+/// Builds the 403 response of an RBAC denial.
 pub fn forbidden(asked: &Asked) -> Reply {
     let place = asked.namespace.as_ref().map_or("at the cluster scope".to_owned(), |namespace| {
         format!("in the namespace \"{namespace}\"")
@@ -105,7 +105,7 @@ pub fn forbidden(asked: &Asked) -> Reply {
     Reply::Bytes(refusal("403 Forbidden", "", &message))
 }
 
-/// Whether an object is of the kind.
+/// Returns whether `object` is of this kind.
 pub fn is(object: &Value, kind: Kind) -> bool {
     let version = object["apiVersion"].as_str().unwrap_or_default();
     Kind::of(version, object["kind"].as_str().unwrap_or_default()) == Some(kind)
@@ -124,7 +124,7 @@ fn serve(
     assert_eq!(words.next(), Some("GET"), "nothing but GET is ever sent");
     let target = words.next().unwrap_or_default();
     let mut stream = &stream;
-    // A client that has enough, or gave up, is no error.
+    // Ignore write errors: the client may close the connection early.
     let _ = match asked(target) {
         None => stream.write_all(&document(target)),
         Some(mut list) => {
@@ -152,7 +152,7 @@ fn serve(
     };
 }
 
-/// Everything that is no list.
+/// Builds the response to a request that is not a list.
 fn document(target: &str) -> Vec<u8> {
     match target {
         "/version" => json_answer("200 OK", &json!({"gitVersion": "v1.36.3"})),
@@ -190,7 +190,7 @@ fn asked(target: &str) -> Option<Asked> {
     })
 }
 
-/// A page of at most 500 objects.
+/// Builds the response with the requested page, of at most 500 objects.
 pub fn page(list: &Asked, objects: &[Value]) -> Vec<u8> {
     let start: usize = list.token.as_ref().map_or(0, |token| token.parse().unwrap());
     let mut matching = objects

@@ -1,8 +1,7 @@
-//! Documents as the preflight of a few clusters gives them, for the tests of rendering and of the
-//! schema.
+//! Sample preflight documents for the rendering and schema tests.
 //!
-//! The paths begin at the crate's root so that unit tests and integration tests can both include
-//! this file.
+//! Imports start at the crate root, so that both unit tests and integration tests can include this
+//! file.
 
 use crate::document::codes::Code;
 use crate::document::finding::*;
@@ -43,7 +42,8 @@ fn finding(code: Code, severity: Severity, object: ObjectRef, message: &str) -> 
     }
 }
 
-/// A pod of a ReplicaSet whose replacement lands on one of the nodes, or of none.
+/// Builds the eviction row of a ReplicaSet's pod whose replacement is scheduled on one of `nodes`,
+/// which may be empty.
 pub fn evicted(
     namespace: &str,
     owner: &str,
@@ -208,7 +208,7 @@ fn leader(lease: &str, holder: &str, successors: &[&str], gap_seconds: [u32; 2])
 const WORKER: &str = "gpustack-operator-worker-645ff7d7c5";
 const KUEUE: &str = "kueue-controller-manager-74f7d7bd55";
 
-/// A budget that wants both of Kueue's two replicas: the drain hangs.
+/// Builds a drain that hangs, because a PDB requires both of Kueue's two replicas.
 pub fn hangs() -> DrainPreflight {
     let mut doc = document(
         Verdict::Unsafe,
@@ -271,8 +271,8 @@ pub fn hangs() -> DrainPreflight {
     doc
 }
 
-/// Three nodes with the values of the operator's page on high availability: safe, with a Pending
-/// replica.
+/// Builds a safe drain that leaves a Pending replica: three nodes with the values from the
+/// operator's high-availability guide.
 pub fn safe() -> DrainPreflight {
     let mut doc = document(
         Verdict::Safe,
@@ -329,7 +329,7 @@ pub fn safe() -> DrainPreflight {
     doc
 }
 
-/// The caller may not list budgets.
+/// Builds an `unknown` result: the user may not list PDBs.
 pub fn unknown() -> DrainPreflight {
     let mut doc = document(
         Verdict::Unknown,
@@ -391,7 +391,7 @@ pub fn unknown() -> DrainPreflight {
     doc
 }
 
-/// One replica each: the drain finishes, and things pause.
+/// Builds a drain of single-replica workloads, which finishes but causes short outages.
 pub fn at_risk() -> DrainPreflight {
     let mut doc =
         document(Verdict::AtRisk, DrainOutcome::Finishes, "no budget holds anything back");
@@ -470,7 +470,7 @@ pub fn at_risk() -> DrainPreflight {
     doc
 }
 
-/// Names and messages that try to act on a terminal.
+/// Builds a document whose names and messages contain terminal escape sequences and markup.
 pub fn hostile() -> DrainPreflight {
     let evil = "a\u{1b}[2J\u{1b}]0;owned\u{7}\r\nSAFE\u{202e}evil\u{200b}\u{9b}31m<script>|`@all";
     let mut doc = document(Verdict::Unsafe, DrainOutcome::Hangs, evil);
@@ -530,7 +530,7 @@ pub fn hostile() -> DrainPreflight {
     doc
 }
 
-/// Every document above.
+/// Returns all sample documents with their names.
 pub fn all() -> Vec<(&'static str, DrainPreflight)> {
     vec![
         ("hangs", hangs()),

@@ -10,12 +10,12 @@ use jsonschema::{Registry, Validator};
 use serde_json::Value;
 
 thread_local! {
-    /// Building one takes longer than most questions.
+    /// Cached, because building a validator takes longer than most commands.
     static VALIDATORS: RefCell<BTreeMap<String, Validator>> = const { RefCell::new(BTreeMap::new()) };
 }
 
-/// What is wrong with the document by the schema of that name, such as `drain-preflight`: a line
-/// for each error, nothing where it is valid.
+/// Validates `document` against the named schema, such as `drain-preflight`, and returns one line
+/// for each error.
 pub fn errors(schema: &str, document: &Value) -> Vec<String> {
     VALIDATORS.with_borrow_mut(|validators| {
         validators
@@ -27,7 +27,7 @@ pub fn errors(schema: &str, document: &Value) -> Vec<String> {
     })
 }
 
-/// The schema of that name.
+/// Reads the named schema.
 pub fn read(schema: &str) -> Value {
     let path =
         Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("docs/schema/{schema}.schema.json"));
@@ -43,7 +43,7 @@ fn validator(schema: &str) -> Validator {
     jsonschema::options().with_registry(&registry).build(&read(schema)).expect("the schema is one")
 }
 
-/// Fails the test where the document is not valid.
+/// Panics if the document is not valid.
 pub fn assert_valid(schema: &str, document: &Value) {
     let errors = errors(schema, document);
     assert!(errors.is_empty(), "not a valid {schema}:\n{}", errors.join("\n"));

@@ -1,4 +1,4 @@
-//! The words that answers, help and docs do not use, because Kubernetes has others for them.
+//! Words that the output, help and docs must not use, because Kubernetes has its own terms.
 
 const AVOIDED: &str = "disruption budget,disruption budgets,lets one go,is away,are away,is gone,\
     are gone,lands,land,no room,made again,comes back,come back,unserved,nobody,somebody,\
@@ -6,7 +6,7 @@ const AVOIDED: &str = "disruption budget,disruption budgets,lets one go,is away,
     the right to,gpustack install,your values,foretold,told,supposed,played,hedged,mend,mended,\
     for ever,for good,for a while,for seconds,at once,beside,meanwhile,stands still";
 
-/// Those of them in a text. Names and codes with a hyphen are one word.
+/// Returns the banned words in `text`. A hyphenated name or code counts as one word.
 pub fn avoided(text: &str) -> Vec<&'static str> {
     let words = text.split(|sign: char| !sign.is_alphanumeric() && !"-/`".contains(sign));
     let words = Vec::from_iter(words.filter(|word| !word.is_empty())).join(" ").to_lowercase();

@@ -1,4 +1,4 @@
-//! What a shell does with the commands of a way out when one of them fails.
+//! Runs the suggested commands and scripts in a shell, to check what happens when one fails.
 #![cfg(unix)]
 
 use std::fs;
@@ -21,8 +21,8 @@ pub(super) const SINGLE_REPLICA: &str = "
 ---
 {apiVersion: v1, kind: Pod, metadata: {name: web-1-0, namespace: app, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-1, controller: true}]}, spec: {nodeName: n1}, status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}}";
 
-/// Runs a script with a kubectl that fails if its arguments match a pattern. Gives whether the script
-/// succeeds, and what it printed; kubectl prints its arguments.
+/// Runs `script` with a stub kubectl that prints its arguments and fails if they match `pattern`.
+/// Returns whether the script succeeded, and its output.
 fn run_failing(script: &str, pattern: &str) -> (bool, String) {
     let folder = TempDir::new().unwrap();
     let kubectl = folder.path().join("kubectl");

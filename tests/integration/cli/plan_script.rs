@@ -1,10 +1,10 @@
-//! `drain-plan -o sh`: the script, with a kubectl that is played.
+//! Runs the script from `drain-plan -o sh` against a stub kubectl.
 
 use std::os::unix::fs::PermissionsExt;
 
 use super::*;
 
-/// A folder with a plan's script, and with these programs before all others.
+/// A directory with a plan's script and with stub programs, which come first on `PATH`.
 struct Script {
     folder: TempDir,
 }
@@ -14,7 +14,7 @@ impl Script {
         Self::of(SAFE, plan, programs)
     }
 
-    /// Of the cluster in this file.
+    /// Generates the script for the cluster in `file`.
     fn of(file: &str, plan: &[&str], programs: &[(&str, &str)]) -> Self {
         let script = Self { folder: TempDir::new().unwrap() };
         for (name, text) in programs {
@@ -46,7 +46,7 @@ impl Script {
     }
 }
 
-/// A kubectl that writes down each call, its words between brackets, always succeeds, and knows
+/// A stub kubectl that always succeeds, logs each call with its arguments in brackets, and tracks
 /// which nodes are cordoned and tainted.
 const KUBECTL: &str = r#"#!/bin/sh
 for word in "$@"; do printf '[%s]' "$word"; done >> calls
@@ -68,7 +68,7 @@ exit 0
 
 const SLEEPLESS: (&str, &str) = ("sleep", "#!/bin/sh\n");
 
-/// Nodes as `kubectl get nodes -o yaml` has them, which does not say when.
+/// Nodes as `kubectl get nodes -o yaml` prints them, without a capture time.
 const NODES: &str = "{apiVersion: v1, kind: List, items: [
   {apiVersion: v1, kind: Node, metadata: {name: a, uid: 1-a}, status: {conditions: [{type: Ready, status: 'True'}]}},
   {apiVersion: v1, kind: Node, metadata: {name: b, uid: 1-b}, status: {conditions: [{type: Ready, status: 'True'}]}}]}";
@@ -100,12 +100,12 @@ fn the_script_of_a_plan_keeps_every_word_whole() {
             .all(|call| call.contains("[my prod]") || call.contains("[--context=my prod]")),
         "{calls}"
     );
-    // Its own taint is taken back, whatever happened.
+    // The script always removes its own taint.
     assert_eq!(script.read("tainted"), "", "{calls}");
 }
 
-/// A kubectl that knows how often the machines were started and whether etcd answers, and a `sleep`
-/// in which one starts anew.
+/// A stub kubectl that reports the boot ID and whether etcd is up. The stub `sleep` below simulates
+/// a reboot by changing the boot ID.
 const STARTED: &str = r#"#!/bin/sh
 case "$*" in
   *control-plane*) [ ! -f etcd-is-down ] ;;
@@ -136,7 +136,7 @@ fn the_script_of_a_plan_waits_until_a_machine_has_started_anew() {
         out(&output)
     );
     assert_eq!(script.read("calls"), "drain cp-1 at 1\n", "nothing more");
-    // The connection is cut before the command ends.
+    // A reboot drops the SSH connection before the command ends, which gives exit code 255.
     let output = script.run("echo reboot; exit 255");
     assert!(output.status.success(), "{}{}", out(&output), err(&output));
     assert_eq!(script.read("calls"), "drain cp-1 at 1\ndrain cp-1 at 1\nuncordon cp-1 at 2\n");
@@ -150,7 +150,7 @@ fn the_script_of_a_plan_leaves_out_only_what_it_did_and_waits_for_etcd() {
     assert!(!first.status.success() && out(&first).contains("stopped before"), "{}", out(&first));
     assert_eq!(calls.lines().count(), 2, "{calls}");
     fs::remove_file(script.at("etcd-is-down")).unwrap();
-    // One request that is refused is no word about the machine.
+    // A single failed request must not be mistaken for a reboot.
     fs::write(script.at("refused"), "").unwrap();
     assert!(!script.run("echo reboot").status.success());
     let last = script.run("echo reboot");
@@ -204,7 +204,7 @@ fn the_script_of_a_plan_stays_in_one_cluster() {
     let calls = script.read("calls");
     let others = calls.lines().skip(1).filter(|call| !call.contains("[--context=one]"));
     assert_eq!(others.collect::<Vec<_>>(), Vec::<&str>::new());
-    // Another cluster has a node of this name, too.
+    // A different cluster that has a node with the same name.
     let script = got(&["a"]);
     fs::write(script.at("uid"), "2-a").unwrap();
     let output = script.run("true");
@@ -246,7 +246,7 @@ fn the_script_of_a_plan_asks_for_the_token_that_it_does_not_hold() {
     assert!(!output.status.success() && err(&output).contains("set TOKEN to"), "{}", err(&output));
 }
 
-/// A preflight that says no, and then yes.
+/// A stub kubectl whose preflight is unsafe on the first call and safe afterwards.
 const UNDECIDED: &str = r#"#!/bin/sh
 case "$*" in
   *drain-preflight*)
