@@ -1,5 +1,5 @@
-//! Stands for GPUStack's workers: each starts the models of its node again, as
-//! `gpustack/worker/serve_manager.py` does. And tries the way out that a preflight prints.
+//! Simulates GPUStack's workers, each of which recreates the model pods of its node, as
+//! `gpustack/worker/serve_manager.py` does. Also tests the fix that a preflight suggests.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -13,22 +13,23 @@ use crate::api::{Api, namespace, text};
 use crate::quiet;
 
 const WORKLOAD: &str = "/metadata/labels/runtime.gpustack.ai~1workload";
-/// A worker looks every 3 seconds.
+/// A worker polls every 3 seconds.
 const SEEN_AFTER: Duration = Duration::from_secs(3);
 
-/// Whether a model's pod is still to be started again. Each state is a process of its own.
+/// Whether a model pod is waiting to be recreated. A static is enough, because each state runs in
+/// its own process.
 static OWES: AtomicBool = AtomicBool::new(false);
 
-/// Whether every model has the pods that it had.
+/// Returns whether all model pods have been recreated.
 pub fn complete() -> bool {
     !OWES.load(Ordering::Relaxed)
 }
 
-/// The models that run, by namespace and name of their pods.
+/// The simulated workers. They remember the model pods by namespace and name.
 #[derive(Default)]
 pub struct Workers {
     models: BTreeMap<(String, String), Value>,
-    /// Instances of which a pod is gone, since when: the others of it end, too.
+    /// Instances that have lost a pod, and when. Their other pods are deleted too.
     broken: BTreeMap<(String, String), Instant>,
 }
 
@@ -80,7 +81,8 @@ fn is_model(pod: &Value) -> bool {
     !text(pod, WORKLOAD).is_empty() && !pod["metadata"]["ownerReferences"].is_array()
 }
 
-/// The leader's name, which the followers `-f0`, `-f1` have, too.
+/// Returns the namespace and the leader's name of a pod's instance. Followers add `-f0`, `-f1` and
+/// so on to that name.
 fn instance(pod: &Value) -> (String, String) {
     let name = text(pod, WORKLOAD);
     let leader = match name.rsplit_once("-f") {
@@ -90,14 +92,14 @@ fn instance(pod: &Value) -> (String, String) {
     (namespace(pod).to_owned(), leader.to_owned())
 }
 
-/// Whether the pod is of the time before its instance broke.
+/// Returns whether the pod was created before its instance broke.
 fn started_before(pod: &Value, broke: Instant) -> bool {
     let created = text(pod, "/metadata/creationTimestamp").parse::<jiff::Timestamp>();
     let age = created.map(|time| jiff::Timestamp::now().duration_since(time).as_secs_f64());
     age.is_ok_and(|age| age > broke.elapsed().as_secs_f64() + 1.0)
 }
 
-/// Whether a worker runs on the node of the model.
+/// Returns whether a worker runs on the model's node.
 fn worked_on(pods: &[&Value], model: &Value) -> bool {
     let node = match text(model, "/spec/nodeName") {
         "" => text(model, "/spec/nodeSelector/kubernetes.io~1hostname"),
@@ -112,8 +114,8 @@ fn worked_on(pods: &[&Value], model: &Value) -> bool {
     })
 }
 
-/// What the worker sends: the pod without what the cluster added. Where a selector names the node,
-/// the scheduler is asked.
+/// Builds the pod that a worker would create, without the fields that the cluster added. If a node
+/// selector names the node, the pod goes through the scheduler.
 fn anew(pod: &Value) -> Value {
     let meta = &pod["metadata"];
     let mut spec = pod["spec"].clone();
@@ -131,9 +133,9 @@ fn path(pod: &Value) -> String {
     format!("/api/v1/namespaces/{}/pods/{}", namespace(pod), text(pod, "/metadata/name"))
 }
 
-/// Runs the command that the worst finding prints, and then reboots the node. The models must go on
-/// until that, and come back by themselves after it, though the node is cordoned; and no pod may be
-/// left without a node.
+/// Runs the command that the worst finding suggests, then simulates a reboot of the node. The
+/// models must keep running until the reboot and restart after it, although the node is cordoned.
+/// No pod may be left unscheduled.
 pub fn try_way_out(components: &Path, api: &Api, document: &Value) -> Vec<String> {
     let mut findings = document["findings"].as_array().into_iter().flatten();
     let Some((finding, command)) =
@@ -150,7 +152,7 @@ pub fn try_way_out(components: &Path, api: &Api, document: &Value) -> Vec<String
         running.map(|pod| (path(pod), text(pod, "/metadata/uid").to_owned())).collect()
     };
     let mut problems = Vec::new();
-    // Where that is told, a worker of GPUStack's has taken the drained node by now.
+    // If the finding predicts that a GPUStack worker takes over the node, it must run there now.
     let taken = text(finding, "/message").split("GPUStack's worker takes ").nth(1);
     if let Some(node) = taken.and_then(|rest| rest.split(' ').next())
         && !worked_on(&pods().iter().collect::<Vec<_>>(), &json!({"spec": {"nodeName": node}}))

@@ -1,9 +1,10 @@
-//! What changes a cluster is interrupted in each of its phases, at a terminal and behind a pipe.
-//! Each time all cordons and taints must be as promised: `failover-drill` leaves none, `drain` the
-//! cordon of its node, the script of a plan the cordon of the node whose turn it was.
+//! Interrupts each mutating command in each of its phases, on a terminal and with piped output.
 //!
-//! The cluster is real. `kubectl drain` alone stands still, as one that a budget holds, so that
-//! there is time for each phase.
+//! Cordons and taints must end up as documented: `failover-drill` leaves none, `drain` leaves its
+//! node cordoned, and a plan's script leaves the current node cordoned.
+//!
+//! The cluster is real. Only `kubectl drain` is stubbed, and blocks as if a PDB held it up, so that
+//! there is time to interrupt each phase.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -21,16 +22,17 @@ use crate::maintenance::elect;
 use crate::scene::{self, Scene};
 use crate::terminal::{Ended, Run, Way};
 
-/// Names the state on which a process inside a namespace interrupts the commands.
+/// The environment variable that passes the state file to the namespaced child process.
 pub const INTERRUPTED: &str = "CONTROL_PLANE_INTERRUPTED";
 
 const STATE: &str = "tests/control_plane/fixtures/five-nodes.yaml";
 
-/// How long a phase may take to begin, and a command to end.
+/// How long a phase may take to begin, and a command to exit.
 const PATIENCE: Duration = Duration::from_secs(90);
 
-/// Notes each call. A drain ends once `go` is there; an uncordon takes a second where `slow` is. No
-/// machine restarts, and what a drill asks meanwhile is answered.
+/// A kubectl wrapper that logs each call. `drain` blocks until the file `go` exists, and `uncordon`
+/// takes an extra second if the file `slow` exists. The boot ID never changes, and a drill's probes
+/// always succeed.
 const KUBECTL: &str = r#"#!/bin/sh
 echo "$* ;" >> "$FOLDER/calls"
 case " $* " in
@@ -48,7 +50,7 @@ pub fn trial() -> Trial {
     scene::trial("interrupted", INTERRUPTED, STATE)
 }
 
-/// Interrupts the commands one after the other, and returns what is wrong.
+/// Interrupts each command and returns the problems found.
 pub fn play(file: &Path, components: &Path) -> Vec<String> {
     Scene::play(file, components, |scene| {
         let Scene { cluster, .. } = scene;
@@ -62,7 +64,8 @@ pub fn play(file: &Path, components: &Path) -> Vec<String> {
         };
         std::thread::scope(|scope| {
             scope.spawn(|| elect(&Api::new(&cluster.kubeconfig), &over, &gap));
-            // A drain and a plan each have a node of their own, a drill wants none to be cordoned.
+            // The drain and the plan run in parallel on separate nodes. The drill runs afterwards,
+            // because it requires that no node is cordoned.
             let drains = scope.spawn(|| play("drains", "n4").drains());
             let scripts = scope.spawn(|| play("scripts", "n5").scripts());
             let mut problems = drains.join().expect("the drains");
@@ -79,19 +82,19 @@ struct Play<'a> {
     api: Api,
     kubeconfig: &'a Path,
     components: &'a Path,
-    /// For notes of this one alone.
+    /// A private directory for the call log and the marker files.
     folder: PathBuf,
-    /// The node that is drained; of a drill, which chooses it, none.
+    /// The node to drain; empty for a drill, which chooses its own.
     node: &'static str,
 }
 
-/// Where a command is when it is interrupted.
+/// The phase in which a command is interrupted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
     Reading,
     Asking,
     Draining,
-    /// The node is empty, and something else is awaited.
+    /// The node is drained, and the command waits for something else.
     Waiting,
     Restoring,
 }
@@ -128,7 +131,7 @@ impl Play<'_> {
         fs::write(self.folder.join(name), "").expect("a note");
     }
 
-    /// Whether the program has begun, a moment ago.
+    /// Returns whether the program has started, and gives it a moment to run if so.
     fn begun(&self) -> bool {
         let begun = self.folder.join("begun").exists();
         std::thread::sleep(Duration::from_millis(if begun { 150 } else { 0 }));
@@ -140,14 +143,14 @@ impl Play<'_> {
         calls.lines().any(|line| format!(" {line}").contains(words))
     }
 
-    /// Cordoned nodes, and nodes with a taint of ours.
+    /// Describes each node that is cordoned or has one of the plugin's taints.
     fn changed(&self) -> BTreeSet<String> {
         let ours = |taint: &Value| text(taint, "/key").starts_with("gpustack-ha/");
         let mut changed = BTreeSet::new();
         let nodes = self.api.get("/api/v1/nodes").expect("the nodes");
         for node in nodes["items"].as_array().expect("nodes") {
             let name = text(node, "/metadata/name");
-            // Another one is at work on it.
+            // Skip the nodes that a parallel test may be using.
             if !self.node.is_empty() && name != self.node {
                 continue;
             }
@@ -161,7 +164,7 @@ impl Play<'_> {
         changed
     }
 
-    /// Lets the nodes be as they were.
+    /// Removes the cordons and the taints.
     fn reset(&self) {
         for node in self.changed() {
             let name = node.split(' ').next().expect("a name");
@@ -170,7 +173,7 @@ impl Play<'_> {
         }
     }
 
-    /// Waits for a phase; `false` if it does not come.
+    /// Waits until `holds` is true. Returns false on a timeout, or if the command exits first.
     fn reached(&self, run: &mut Run, holds: &dyn Fn(&Run) -> bool) -> bool {
         let started = Instant::now();
         while !holds(run) {
@@ -183,8 +186,8 @@ impl Play<'_> {
         true
     }
 
-    /// Runs a command, interrupts it in its phase, and says what is not as promised: that these
-    /// nodes are changed, and that it names them.
+    /// Runs a command, interrupts it once `reached` is true, and returns the problems found. If
+    /// `cordoned` is set, the node must stay cordoned and the output must say how to uncordon it.
     fn interrupt(
         &self,
         what: &str,
@@ -204,11 +207,11 @@ impl Play<'_> {
         }
         run.meet(way);
         if way == Way::Pipe {
-            // Nobody interrupts it: it comes to its end.
+            // A closed pipe does not stop the command, so let the drain finish.
             self.note("go");
         }
         let Ended { exit, said } = run.end(PATIENCE);
-        // A question to a terminal that is closed is answered no, or ended by the signal.
+        // When the terminal closes at a prompt, the command may see either a "no" or the signal.
         let declined = !what.contains("Draining") && way == Way::Hangup;
         let fine = match way.exit() {
             Some(wanted) => exit == Some(wanted) || declined && exit.is_some_and(|exit| exit > 0),
@@ -222,7 +225,7 @@ impl Play<'_> {
         if changed != BTreeSet::from_iter(wanted) {
             problems.push(format!("{changed:?}"));
         }
-        // Who is gone reads nothing any more.
+        // After a hangup or a closed pipe, no output can be read.
         let told = said.contains(&format!("uncordon {}", self.node));
         if cordoned && matches!(way, Way::CtrlC | Way::Terminate) && !told {
             problems.push("it does not say how to uncordon".to_owned());
@@ -243,7 +246,8 @@ impl Play<'_> {
                 if phase == Phase::Asking && way == Way::Pipe {
                     continue;
                 }
-                // Whoever reads fast has to wait for an answer.
+                // Omit `--yes`, so that a command that reads the cluster quickly waits at the
+                // prompt.
                 let asks = phase != Phase::Draining && way != Way::Pipe;
                 let words = ["drain", self.node, "--yes"];
                 let words = if asks { &words[..2] } else { &words[..] };
@@ -253,7 +257,7 @@ impl Play<'_> {
                     Phase::Asking => &|run| run.said().contains("(y/N)"),
                     _ => &|_| self.called(" drain n4 "),
                 };
-                // Behind a closed pipe it drains nevertheless.
+                // With a closed pipe, the drain still runs.
                 let cordoned = phase == Phase::Draining || way == Way::Pipe;
                 let what = format!("drain, {phase:?}");
                 problems.extend(self.interrupt(&what, command, way, reached, cordoned));
@@ -295,7 +299,7 @@ impl Play<'_> {
         problems
     }
 
-    /// Ctrl-C once more ends a drill at once, with the command that uncordons the node.
+    /// Checks that a second Ctrl-C ends a drill immediately and prints the uncordon command.
     fn twice(&self, binary: &Path) -> Option<String> {
         let command = self.command(binary, &["failover-drill", "--yes"]);
         self.note("slow");
@@ -306,7 +310,7 @@ impl Play<'_> {
         run.meet(Way::CtrlC);
         let Ended { exit, said } = run.end(PATIENCE);
         println!("twice: exit {exit:?}\n{said}");
-        // Its last kubectl still works.
+        // Its last kubectl call is still running.
         std::thread::sleep(Duration::from_secs(2));
         self.reset();
         let told = said.contains("still cordoned: ") && said.contains("To uncordon: kubectl ");
@@ -337,7 +341,7 @@ impl Play<'_> {
                     (Phase::Waiting, _) => &|run| run.said().contains("press Enter"),
                     _ => &|_| self.called(" uncordon "),
                 };
-                // What is uncordoned when it is interrupted may be done or not.
+                // An uncordon that is interrupted may or may not complete.
                 let cordoned =
                     way != Way::Pipe && matches!(phase, Phase::Draining | Phase::Waiting);
                 let what = format!("script, {phase:?}");
@@ -347,8 +351,8 @@ impl Play<'_> {
         problems
     }
 
-    /// kubectl ends well where a cordon or an uncordon is refused. What is told is what the nodes
-    /// say, in the API server's words.
+    /// kubectl exits with 0 even if a cordon or an uncordon is rejected. Checks that the commands
+    /// report the real state of the nodes, with the API server's message.
     fn refusals(&self) -> Vec<String> {
         let binary = Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
         let mut problems = Vec::new();
@@ -408,7 +412,8 @@ impl Play<'_> {
         }
     }
 
-    /// Denies every uncordon, but for nodes with the label `free`; returns once that holds.
+    /// Denies every uncordon, except on nodes with the label `free`. Waits until the policy is
+    /// active.
     fn forbid_uncordons(&self) {
         let denied = "has(oldObject.spec.unschedulable) && !has(object.spec.unschedulable) && \
             !('free' in object.metadata.labels)";

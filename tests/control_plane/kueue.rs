@@ -1,5 +1,5 @@
-//! A real Kueue, in states that ask for it: built once, installed as its chart does, and run as the
-//! process of each of its pods.
+//! Runs a real Kueue for the states that request it. It is built once, installed as its chart would
+//! install it, and started as one process for each of its pods.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -17,26 +17,27 @@ use crate::foreign::Foreign;
 use crate::observed;
 use crate::state::{self, State};
 
-/// Names the folder with the program and its chart's templates for a process inside a namespace.
+/// The environment variable that passes the directory with the binary and the chart's templates to
+/// the namespaced child process.
 pub const FOLDER: &str = "CONTROL_PLANE_KUEUE";
 const NAMESPACE: &str = "gpustack-system";
 const SECRET: &str = "kueue-webhook-server-cert";
 const LEASE: &str = "c1f6bfd2.kueue.x-k8s.io";
-/// Health, metrics, webhooks: the process itself listens on them.
+/// The health, metrics and webhook ports, on which the real process listens.
 const PORTS: [u16; 3] = [HEALTH, 8443, 9443];
 const HEALTH: u16 = 8081;
 /// The chart's `terminationGracePeriodSeconds`.
 const GRACE: Duration = Duration::from_secs(10);
-/// How long nothing may change while a Kueue may be starting.
+/// How long to wait without any change while Kueue may be starting.
 pub const PATIENCE: Duration = Duration::from_secs(45);
 
-/// The folder of the Kueue to run, if the state asks for it.
+/// Returns Kueue's directory if the state requests a real Kueue.
 pub fn wanted(state: &State) -> Option<PathBuf> {
     (state.kueue == state::Kueue::Real)
         .then(|| std::env::var_os(FOLDER).expect("the folder of Kueue").into())
 }
 
-/// The folder with `kueue` and the templates; builds and copies them first if they are not there.
+/// Returns the directory with `kueue` and the templates, building it if needed.
 pub fn built() -> Result<PathBuf, String> {
     let kueue = Foreign {
         name: "kueue",
@@ -51,8 +52,7 @@ pub fn built() -> Result<PathBuf, String> {
     kueue.built()
 }
 
-/// The installed Kueue's objects that its own process needs before it is ready, as the chart makes
-/// them.
+/// Returns the objects from the chart that Kueue needs in order to become ready.
 pub fn objects(folder: &Path) -> Vec<Value> {
     let mut files: Vec<PathBuf> = fs::read_dir(folder.join("crd"))
         .expect("the definitions")
@@ -65,7 +65,7 @@ pub fn objects(folder: &Path) -> Vec<Value> {
         serde_saphyr::from_multiple::<Value>(&rendered(&template))
             .unwrap_or_else(|error| panic!("{}: {error}", file.display()))
     });
-    // The templates give the configurations a namespace, which they do not have.
+    // The templates set a namespace on the webhook configurations, which are cluster-scoped.
     let documents = documents.filter(|object| !object.is_null()).map(|mut object| {
         object["metadata"].as_object_mut().map(|metadata| metadata.remove("namespace"));
         object
@@ -74,31 +74,30 @@ pub fn objects(folder: &Path) -> Vec<Value> {
     documents.chain([secret]).collect()
 }
 
-/// Whether the process itself, or what was installed for it, stands where a state has an object of
-/// its own.
+/// Returns whether the real Kueue or its installation replaces this object of the state.
 pub fn replaces(installed: &[Value], object: &Value) -> bool {
     let key = observed::key(object);
     key == format!("Lease/{NAMESPACE}/{LEASE}")
         || installed.iter().any(|other| observed::key(other) == key)
 }
 
-/// Whether the pod's process is Kueue.
+/// Returns whether this is one of Kueue's pods.
 pub fn is_its(pod: &Value) -> bool {
     let labels = &pod["metadata"]["labels"];
     labels["app.kubernetes.io/name"] == "kueue" && labels["control-plane"] == "controller-manager"
 }
 
-/// Whether the real process listens on `port`, and not the harness.
+/// Returns whether the real process, rather than the harness, listens on `port`.
 pub fn listens(port: u16) -> bool {
     PORTS.contains(&port)
 }
 
-/// Which namespaces' workloads Kueue looks at, in GPUStack's values.
+/// Returns the selector for the namespaces that Kueue manages, as in GPUStack's values.
 fn namespaces() -> Value {
     json!([{"key": "kubernetes.io/metadata.name", "operator": "NotIn", "values": ["kube-system", NAMESPACE]}])
 }
 
-/// The few things that the chart's templates of these files ask of Helm.
+/// Renders a chart template. Supports only the few Helm features that these files use.
 fn rendered(template: &str) -> String {
     let (mut text, mut comment, mut conditions) = (String::new(), false, Vec::new());
     for line in template.lines() {
@@ -130,13 +129,13 @@ fn rendered(template: &str) -> String {
     text
 }
 
-/// The processes of Kueue's pods, by the pods' uids. They end with this.
+/// The Kueue processes, by pod UID. They are killed on drop.
 pub struct Processes {
     program: PathBuf,
     kubeconfig: PathBuf,
     folder: TempDir,
     running: BTreeMap<String, Process>,
-    /// What was last read of the Secret: a volume of it follows it.
+    /// The last content read from the certificate Secret, which is mirrored like a Secret volume.
     certificate: Option<[Vec<u8>; 3]>,
     looked: Instant,
 }
@@ -144,7 +143,7 @@ pub struct Processes {
 struct Process {
     child: Child,
     address: IpAddr,
-    /// When it must have ended.
+    /// The end of the grace period, if the process is terminating.
     ending: Option<Instant>,
     asked: Instant,
     answered: bool,
@@ -162,7 +161,7 @@ impl Processes {
         }
     }
 
-    /// Whether the pod's process is ready; starts it if there is none, or none any more.
+    /// Returns whether the pod's process is ready. Starts it if it is not running.
     pub fn ready(&mut self, pod: &Value, address: IpAddr) -> bool {
         let (uid, name) = (text(pod, "/metadata/uid"), text(pod, "/metadata/name"));
         let alive =
@@ -176,7 +175,7 @@ impl Processes {
         };
         if process.asked.elapsed() > Duration::from_millis(500) {
             process.asked = Instant::now();
-            // A busy machine answers late: what was ready stays so until its process ends.
+            // A busy machine responds late, so a process stays ready until it exits.
             process.answered |= readyz(process.address).is_ok_and(|answer| {
                 answer.starts_with("HTTP/1.0 200") || answer.starts_with("HTTP/1.1 200")
             });
@@ -189,8 +188,8 @@ impl Processes {
         let certificates = folder.join("certificates");
         fs::create_dir_all(&certificates).expect("a folder");
         self.hand_over(&certificates);
-        // `VisibilityOnDemand` listens on a port of every address, and all replicas are on this
-        // machine.
+        // Disable `VisibilityOnDemand`: it binds a port on all addresses, and all replicas share
+        // this machine.
         let config = json!({"apiVersion": "config.kueue.x-k8s.io/v1beta2", "kind": "Configuration", "namespace": NAMESPACE,
             "health": {"healthProbeBindAddress": format!("{address}:{HEALTH}")}, "metrics": {"bindAddress": format!("{address}:8443")},
             "webhook": {"host": address, "port": 9443, "certDir": certificates},
@@ -207,7 +206,7 @@ impl Processes {
             .create(true)
             .open(self.folder.path().join(format!("{name}.log")))
             .expect("a log");
-        // A pod's host name is its own, and Kueue's name in the lease.
+        // Give each process its pod's hostname, which Kueue uses as its identity in the Lease.
         let child = Command::new("unshare")
             .args(["--uts", "sh", "-c", "hostname \"$0\" && exec \"$@\"", name])
             .arg(&self.program)
@@ -221,7 +220,7 @@ impl Processes {
         Process { child, address, ending: None, asked: Instant::now(), answered: false }
     }
 
-    /// Asks the pod's process to end, the first time; says whether it has.
+    /// Sends SIGTERM to the pod's process on the first call, and returns whether it has exited.
     pub fn ended(&mut self, uid: &str) -> bool {
         let Some(process) = self.running.get_mut(uid) else {
             return true;
@@ -240,14 +239,14 @@ impl Processes {
         true
     }
 
-    /// Ends the pod's process at once, if there is one.
+    /// Kills the pod's process, if there is one.
     pub fn kill(&mut self, uid: &str) {
         if let Some(mut process) = self.running.remove(uid) {
             process.kill();
         }
     }
 
-    /// Lets every process have what the Secret holds, as the kubelets' volumes do.
+    /// Copies the Secret's certificate to every process, as the kubelet does for a Secret volume.
     pub fn certify(&mut self, api: &Api) {
         if self.looked.elapsed() < Duration::from_millis(500) {
             return;
@@ -272,7 +271,7 @@ impl Processes {
         }
     }
 
-    /// The key first: the certificate is what Kueue waits for.
+    /// Writes the certificate files. The key goes first, because Kueue waits for the certificate.
     fn hand_over(&self, folder: &Path) {
         let files = self.certificate.iter().flatten();
         for (name, content) in ["ca.crt", "tls.key", "tls.crt"].into_iter().zip(files) {

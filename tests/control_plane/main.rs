@@ -1,5 +1,5 @@
-//! Predictions held against a real control plane: one trial per file in `states/`. See `README.md`
-//! beside this file.
+//! Compares predictions with a real control plane, with one trial for each file in `states/`. See
+//! `README.md` in this directory.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod advice;
@@ -50,12 +50,13 @@ use libtest_mimic::{Arguments, Failed, Trial};
 
 use crate::outcome::{Outcome, Problems};
 
-/// Names the state that a process inside a namespace plays; absent in the process that the user
-/// starts.
+/// The environment variable that passes the state file to the namespaced child process. It is unset
+/// in the process that the user starts.
 const PLAY: &str = "CONTROL_PLANE_STATE";
-/// Names the folder of the components for that process.
+/// The environment variable that passes the directory of the control-plane binaries.
 const COMPONENTS: &str = "CONTROL_PLANE_COMPONENTS";
-/// Names the file for what that process found out; absent where only its word counts.
+/// The environment variable that names the file for the child's detailed result. It is unset if
+/// only the exit code matters.
 const RESULT: &str = "CONTROL_PLANE_RESULT";
 
 fn main() {
@@ -88,7 +89,7 @@ fn main() {
         return;
     }
     let mut arguments = Arguments::from_args();
-    // A state mostly waits, so three fit on one core; each takes some 800 MB.
+    // A trial mostly waits, so three fit on one core. Each needs about 800 MB.
     let cores = std::thread::available_parallelism().map_or(2, usize::from);
     arguments.test_threads.get_or_insert((3 * cores).min(8));
     let states = state_files().into_iter().map(|file| {
@@ -120,8 +121,8 @@ fn main() {
     conclusion.exit();
 }
 
-/// The states to play: a core, unless `ALL=1` or a folder of others is given. What is left out is
-/// held against its recording.
+/// Returns the states to run: the core set and those without a recording, unless `ALL=1` or
+/// `STATES` is set. The offline tests check the others against their recordings.
 fn state_files() -> Vec<PathBuf> {
     let given = std::env::var_os("STATES").map(PathBuf::from);
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
@@ -146,7 +147,8 @@ fn state_files() -> Vec<PathBuf> {
     files
 }
 
-/// For each file of a rule the first state of `docs/rules.md` that shows one of its rules.
+/// Returns the core set: for each source file in `docs/rules.md`, the first state that shows one of
+/// its rules.
 fn core(root: &Path) -> BTreeSet<String> {
     let table = fs::read_to_string(root.join("docs/rules.md")).expect("the table of rules");
     let mut shown: BTreeMap<String, String> = BTreeMap::new();
@@ -162,8 +164,8 @@ fn core(root: &Path) -> BTreeSet<String> {
     shown.into_values().collect()
 }
 
-/// Plays a state in its own process and namespaces, and returns whether it passed and its output.
-/// A harness failure is retried once, except with `SEEDS`, whose results are counted.
+/// Runs a state in its own process and namespaces, and returns whether it passed and its output. A
+/// harness failure is retried once, except with `SEEDS`, whose results are counted.
 fn play_apart(environment: &[(&str, &Path)]) -> Result<(bool, String), String> {
     let attempt = || network::run_isolated(environment);
     let report = |output: &str| {
@@ -182,7 +184,7 @@ fn play_apart(environment: &[(&str, &Path)]) -> Result<(bool, String), String> {
     Ok((outcome == Outcome::Passed, output))
 }
 
-/// Plays one state, and passes on what it printed if it fails.
+/// Runs one state, and reports its output if it fails.
 fn trial(file: &Path) -> Result<(), Failed> {
     let components = components::built()?;
     let kueue = match state::State::read(file).kueue {
@@ -200,8 +202,8 @@ fn trial(file: &Path) -> Result<(), Failed> {
     if passed { Ok(()) } else { Err(Failed::from(output)) }
 }
 
-/// Plays the state of a seed; its file and what came of it stay in `target/random/` unless
-/// prediction and reality agree.
+/// Runs the state generated from `seed`. Its file and its result are kept in `target/random/`
+/// unless the prediction was right.
 fn random_trial(seed: u64, rows: &table::Rows) -> Result<(), Failed> {
     let components = components::built()?;
     let file = random::write(seed);
@@ -220,7 +222,7 @@ fn random_trial(seed: u64, rows: &table::Rows) -> Result<(), Failed> {
     if passed { Ok(()) } else { Err(Failed::from(output)) }
 }
 
-/// Whether the preflight is left out and only what really happens is printed and checked.
+/// Returns whether to skip the preflight and only print and check the real drain.
 fn observe_only() -> bool {
     std::env::var_os("OBSERVE_ONLY").is_some_and(|value| value == "1")
 }
@@ -244,7 +246,7 @@ fn play(file: &Path, components: &Path) -> Problems {
     let dry_run = std::env::var_os(RESULT).map(|_| reality::dry_run(&cluster, drain));
     let captured = record::capture(&cluster);
     let predicted = (!observe_only()).then(|| preflight::run(&cluster, drain, &captured));
-    // Of random states the server is asked, too: what it says must not be worse than a guess.
+    // Random states also run with `--dry-run=server`, which must be at least as accurate.
     let asked = std::env::var_os(RESULT).map(|_| preflight::ask_server(&cluster, drain));
     let viewer = (!observe_only()).then(|| viewer::ask(&cluster, drain));
     let viewed = (!observe_only()).then(|| views::run(&cluster, &captured, &state.expect));

@@ -1,5 +1,5 @@
-//! `drain` and `failover-drill`, which run the real kubectl: what they report is what a control
-//! plane then holds.
+//! Tests `drain` and `failover-drill`, which run the real kubectl. Their reports must match the
+//! state of the control plane afterwards.
 
 use std::collections::BTreeSet;
 use std::net::{Shutdown, TcpStream};
@@ -18,7 +18,7 @@ use crate::connection::{join, listen};
 use crate::scene::{self, Scene};
 use crate::{load, quiet};
 
-/// Names the state on which a process inside a namespace runs the commands.
+/// The environment variable that passes the state file to the namespaced child process.
 pub const MAINTENANCE: &str = "CONTROL_PLANE_MAINTENANCE";
 
 const STATE: &str = "tests/control_plane/states/ha-four-nodes.yaml";
@@ -32,7 +32,7 @@ pub fn trial() -> Trial {
     scene::trial("maintenance", MAINTENANCE, STATE)
 }
 
-/// Runs the commands one after the other, and returns what is wrong.
+/// Runs the commands in sequence and returns the problems found.
 pub fn play(file: &Path, components: &Path) -> Vec<String> {
     Scene::play(file, components, |scene| {
         let Scene { cluster, api, .. } = scene;
@@ -78,7 +78,8 @@ impl Answer {
 impl Play<'_> {
     fn command(&self, words: &[&str]) -> Command {
         let path = std::env::var("PATH").unwrap_or_default();
-        // What a shell runs in the background ignores Ctrl-C, and so do its children.
+        // Reset the signal handlers: a shell's background jobs ignore Ctrl-C, and so do their
+        // children.
         let mut command = Command::new("env");
         command
             .args(["--default-signal=INT,HUP,TERM", env!("CARGO_BIN_EXE_kubectl-gpustack_ha")])
@@ -108,8 +109,8 @@ impl Play<'_> {
         node["spec"]["unschedulable"] == true
     }
 
-    /// The leader's node is drained, another replica takes over after a gap, and the node takes
-    /// pods again.
+    /// Checks that a drill drains the leader's node, measures the gap until another replica takes
+    /// over, and uncordons the node.
     fn drill(&self, gap: &AtomicU64, problems: &mut Vec<String>) {
         let asked = self.run(&["failover-drill"]);
         if asked.exit != Some(2) || !asked.errors.contains("--yes") {
@@ -147,7 +148,7 @@ impl Play<'_> {
         gap.store(2, Ordering::Relaxed);
     }
 
-    /// The node is emptied, and stays cordoned.
+    /// Checks that `drain` empties the node and leaves it cordoned.
     fn drain(&self, problems: &mut Vec<String>) {
         let pods = self.api.list("/api/v1/namespaces/gpustack-system/pods");
         let node = pods
@@ -191,8 +192,8 @@ impl Play<'_> {
         self.settled();
     }
 
-    /// What the audit log has of these commands: they write by the kubectl that they run, and only
-    /// what a drain, an uncordon and the question to the webhooks need.
+    /// Checks in the audit log that the commands write only through kubectl, and only what the
+    /// drain, the uncordon and the webhook probe need.
     fn writes(&self, problems: &mut Vec<String>) {
         let log = std::fs::read_to_string(self.cluster.file("audit.log")).expect("the audit log");
         let mut written = BTreeSet::new();
@@ -213,7 +214,7 @@ impl Play<'_> {
             written.insert(format!("{program}: {verb} {resource} {part}{dry}"));
         }
         let wanted = [
-            // `drain` has the API server try what it is about to do.
+            // `drain` first does a server-side dry run.
             "kubectl-gpustack_ha: create pods  for nothing",
             "kubectl-gpustack_ha: create pods eviction for nothing",
             "kubectl: create pods  for nothing",
@@ -235,7 +236,7 @@ impl Play<'_> {
         assert!(output.status.success(), "{words:?}: {output:?}");
     }
 
-    /// Makes objects while the nodes named take no pods.
+    /// Applies `objects` while the nodes in `closed` are cordoned.
     fn apply(&self, objects: &Value, closed: &str) {
         let file = self.cluster.file("objects.json");
         std::fs::write(&file, objects.to_string()).expect("a file");
@@ -245,7 +246,7 @@ impl Play<'_> {
         self.kubectl(&format!("uncordon {closed}"));
     }
 
-    /// Drains n4, and acts once a pod there is told to end; the process is named by its id.
+    /// Drains n4, and calls `act` with the process ID once a pod is terminating.
     fn meanwhile(&self, flags: &[&str], act: impl FnOnce(u32)) -> Answer {
         let words = [&["drain", "n4", "--yes", "--accept=replacement-pending"], flags].concat();
         let ending = |pod: &Value| pod["metadata"]["deletionTimestamp"].is_string();
@@ -261,7 +262,7 @@ impl Play<'_> {
         Answer::of(&words, &ended.join().expect("a thread").expect("what it printed"))
     }
 
-    /// What stops a drain: it tells what, and what is left.
+    /// Checks that a drain that is stopped reports the cause and the remaining pods.
     fn stops(&self, problems: &mut Vec<String>) {
         let check = |what: &str,
                      answer: &Answer,
@@ -280,7 +281,7 @@ impl Play<'_> {
                 ));
             }
         };
-        // Two pods that take their time to stop, and another workload with a Service.
+        // Two pods that are slow to stop, and another workload with a Service.
         self.apply(
             &json!({"apiVersion": "v1", "kind": "List", "items": [deployment("slow", 2, 25)]}),
             "n1 n2 n3",
@@ -320,7 +321,7 @@ impl Play<'_> {
         }
         self.back_on_n4("slow");
 
-        // The server cannot be reached any more: the last that was seen is told.
+        // If the server becomes unreachable, the report shows the last known state.
         let way = Arc::new(Way::default());
         let there = way.clone();
         let address = listen(move |stream| there.join(stream));
@@ -332,8 +333,8 @@ impl Play<'_> {
         self.kubectl("uncordon n4");
         self.kubectl("delete deployment slow front");
 
-        // A budget that lets one go, and then none: it changes before the replacement is Ready,
-        // which would let the other go.
+        // A PDB that allows one eviction and then none. It is tightened before the replacement is
+        // Ready, which would allow the second eviction.
         let budget = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "guarded", "namespace": "default"},
             "spec": {"maxUnavailable": 1, "selector": {"matchLabels": {"app": "guarded"}}}});
         let mut guarded = deployment("guarded", 2, 5);
@@ -350,7 +351,7 @@ impl Play<'_> {
         check("a budget", &answer, 1, "stuck", "it waits for default/guarded-", problems);
     }
 
-    /// Puts the pods of a Deployment on n4 again.
+    /// Moves the pods of a Deployment back to n4.
     fn back_on_n4(&self, name: &str) {
         self.kubectl("uncordon n4");
         self.kubectl("cordon n1 n2 n3");
@@ -372,7 +373,7 @@ fn wait_until(holds: impl Fn() -> bool) {
     }
 }
 
-/// A way to the API server that can be closed.
+/// A TCP proxy to the API server that can be shut down.
 #[derive(Default)]
 struct Way {
     closed: AtomicBool,
@@ -395,7 +396,7 @@ impl Way {
     }
 }
 
-/// Pods that may be on any node, and take so many seconds to stop.
+/// Builds a Deployment whose pods can run on any node and take `stop` seconds to terminate.
 fn deployment(name: &str, replicas: u32, stop: u32) -> Value {
     let labels = json!({"app": name});
     json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name, "namespace": "default"},
@@ -405,7 +406,7 @@ fn deployment(name: &str, replicas: u32, stop: u32) -> Value {
                 "containers": [{"name": "main", "image": "none"}]}}}})
 }
 
-/// Adds each field that is not as wanted.
+/// Records a problem for each field of `found` that differs from `wanted`.
 fn differences(what: &str, found: &Value, wanted: &Value, problems: &mut Vec<String>) {
     for (field, wanted) in wanted.as_object().into_iter().flatten() {
         if found[field] != *wanted {
@@ -417,8 +418,8 @@ fn differences(what: &str, found: &Value, wanted: &Value, problems: &mut Vec<Str
 /// How often a leader renews its lease.
 const RENEWAL: Duration = Duration::from_secs(2);
 
-/// What leader election does: a leader renews its lease; the one that ends empties it, and so many
-/// seconds later another replica holds it.
+/// Simulates leader election. The leader renews the Lease and releases it on exit. Another replica
+/// acquires it `gap` seconds later.
 pub fn elect(api: &Api, over: &AtomicBool, gap: &AtomicU64) {
     let mut released = None;
     let mut renewed = Instant::now();

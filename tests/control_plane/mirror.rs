@@ -1,5 +1,5 @@
-//! Lists that follow the server by a watch. The kubelets look at all pods ten times a second: with
-//! hundreds of them, a server that is asked each time does little else.
+//! Watch caches. The simulated kubelets check all pods ten times a second, and listing hundreds of
+//! pods that often would saturate the API server.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use crate::api::{Api, text};
 
-/// One list, followed by a thread of its own until the process ends.
+/// A cached list, which a background thread updates until the process exits.
 pub struct Mirror(Arc<Mutex<Option<Seen>>>);
 
 struct Seen {
@@ -20,7 +20,7 @@ struct Seen {
 }
 
 impl Mirror {
-    /// Returns once the list has been read.
+    /// Starts the watch and waits for the initial list.
     pub fn start(kubeconfig: &Path, path: &str) -> Self {
         let seen = Arc::<Mutex<Option<Seen>>>::default();
         std::thread::spawn({
@@ -41,7 +41,7 @@ impl Mirror {
         seen.iter().flat_map(|seen| seen.objects.values().cloned()).collect()
     }
 
-    /// When an object was last made, changed or deleted.
+    /// Returns when an object was last added, modified or deleted.
     pub fn changed(&self) -> Instant {
         let seen = self.0.lock().expect("a mirror");
         seen.as_ref().expect("a list that was read").changed
@@ -85,7 +85,7 @@ fn versions(objects: &BTreeMap<(String, String), Arc<Value>>) -> impl Iterator<I
     objects.values().map(|object| text(object, "/metadata/resourceVersion"))
 }
 
-/// Without the half of an object that nobody reads.
+/// Removes `managedFields`, which are unused and make up half of an object.
 fn bare(mut object: Value) -> Value {
     object["metadata"].as_object_mut().map(|metadata| metadata.remove("managedFields"));
     object

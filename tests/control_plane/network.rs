@@ -7,14 +7,14 @@ use std::time::{Duration, Instant};
 
 use crate::outcome::Outcome;
 
-/// Longer than any state may take; what is still running then is killed.
+/// A trial that runs longer than this is killed.
 const DEADLINE: Duration = Duration::from_secs(900);
 
-/// Runs this program again inside new namespaces with `environment`, and returns its outcome and
-/// its output.
+/// Runs this program again in new namespaces with `environment`, and returns its outcome and its
+/// output.
 ///
-/// The process namespace makes clean-up certain: when its first process ends, by whatever cause,
-/// the kernel ends every other one.
+/// The PID namespace guarantees cleanup: when its first process exits for any reason, the kernel
+/// kills all the others.
 pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(Outcome, String), String> {
     let scratch = tempfile::tempdir().map_err(|error| error.to_string())?;
     let log = scratch.path().join("output");
@@ -74,7 +74,7 @@ pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(Outcome, String), 
     Ok((Outcome::of_exit(status.and_then(|status| status.code())), output))
 }
 
-/// Inside the namespaces: makes every address of the nodes, pods and services one of this machine.
+/// Routes all node, pod and Service addresses to loopback. Must run inside the namespaces.
 pub fn prepare() {
     let ip = |arguments: &[&str]| {
         let status = Command::new("ip").args(arguments).status();

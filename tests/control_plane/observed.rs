@@ -1,4 +1,4 @@
-//! What a real drain did, as data that can be kept and compared later.
+//! The observed result of a real drain, in a form that can be stored and compared later.
 
 use std::borrow::Borrow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-/// Everything that was seen.
+/// Everything that was observed during and after a drain.
 #[derive(Serialize, Deserialize, Default, Debug)]
 #[serde(rename_all = "camelCase")]
 pub struct Reality {
@@ -17,33 +17,32 @@ pub struct Reality {
     pub per_node: Vec<NodeReality>,
     /// The pods that were on the drained nodes.
     pub pods: Vec<PodReality>,
-    /// The new pods afterwards, by workload (`Kind/namespace/name`); only workloads with something
-    /// to tell.
+    /// The new pods, by workload (`Kind/namespace/name`). Workloads without any change are omitted.
     pub replacements: BTreeMap<String, Replacements>,
     /// The workloads that have fewer Ready pods afterwards than before.
     #[serde(default)]
     pub short: BTreeSet<String>,
-    /// Those of them that have none at all.
+    /// The workloads in `short` that have no Ready pod.
     #[serde(default)]
     pub without_ready: BTreeSet<String>,
     /// The Ready pods of each workload in `short` once the nodes were uncordoned; absent in older
     /// results.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub after_uncordon: Option<BTreeMap<String, usize>>,
-    /// The budgets, `namespace/name`, that select something and allow no eviction afterwards.
+    /// The PDBs, as `namespace/name`, that select pods and allow no eviction afterwards.
     #[serde(default)]
     pub exhausted_budgets: BTreeSet<String>,
     /// The leases, `namespace/name`, whose holder was on a drained node, each with that pod; absent
     /// in older results.
     #[serde(default)]
     pub leaders: Option<BTreeMap<String, String>>,
-    /// What was asked while the drain ran.
+    /// The results of the probes that ran during the drain.
     pub probes: Vec<ProbeReality>,
-    /// The pods, `namespace/name`, that kubectl still tried to evict when nothing changed any more;
-    /// absent in older results.
+    /// The pods, as `namespace/name`, that kubectl was still retrying after the cluster had
+    /// settled; absent in older results.
     #[serde(default)]
     pub retried: Option<BTreeSet<String>>,
-    /// kubectl's own words, the retries only once.
+    /// kubectl's output, without duplicate lines.
     pub kubectl: Vec<String>,
 }
 
@@ -54,13 +53,13 @@ pub struct NodeReality {
     pub outcome: String,
 }
 
-/// What became of one pod.
+/// The observed result for one pod.
 #[derive(Serialize, Deserialize, Debug)]
 pub struct PodReality {
     pub namespace: String,
     pub name: String,
     pub node: String,
-    /// `Kind/namespace/name` of its workload; its own if it has none.
+    /// Its workload as `Kind/namespace/name`, or the pod itself if it has none.
     pub workload: String,
     pub fate: Fate,
     /// Whether it was Terminating before the drain.
@@ -68,7 +67,7 @@ pub struct PodReality {
     pub ending: bool,
 }
 
-/// Where a pod stands after the drain.
+/// The state of a pod after the drain.
 #[derive(Serialize, Deserialize, PartialEq, Eq, Clone, Copy, Debug)]
 #[serde(rename_all = "kebab-case")]
 pub enum Fate {
@@ -81,60 +80,60 @@ pub enum Fate {
 #[derive(Serialize, Deserialize, Default, Debug)]
 #[serde(rename_all = "camelCase")]
 pub struct Replacements {
-    /// The nodes of those that run and are Ready.
+    /// The nodes of the new pods that are Ready.
     pub landed: Vec<String>,
-    /// The nodes of those that run and are not, for another reason than a crash.
+    /// The nodes of the new pods that run but are not Ready, for a reason other than a crash.
     pub never_ready: Vec<String>,
-    /// The nodes of those that crash again and again.
+    /// The nodes of the new pods that are in CrashLoopBackOff.
     pub crash_looping: Vec<String>,
-    /// The nodes that do not run them: the kubelet rejects one after the other, or waits for a
-    /// volume that it cannot mount. No others are counted as missing or not Ready then.
+    /// The nodes that cannot run the new pods, because the kubelet rejects them or cannot mount a
+    /// volume. If there are any, no other pods count as missing or not Ready.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub not_running: BTreeSet<String>,
     pub pending: usize,
     pub gated: usize,
-    /// Wanted, but not there; only those that were there before the drain.
+    /// Number of desired pods that do not exist, without those already missing before the drain.
     pub not_created: usize,
 }
 
-/// What a repeated request met.
+/// The result of a request that was repeated during the drain.
 #[derive(Serialize, Deserialize, Debug)]
 #[serde(rename_all = "camelCase")]
 pub struct ProbeReality {
     /// `webhook` or `apiservice`.
     pub what: String,
     pub name: String,
-    /// Refused before the drain began.
+    /// Whether it already failed before the drain.
     pub before: bool,
-    /// Between the first and the last refusal of the longest uninterrupted row.
+    /// The length of the longest run of consecutive failures, from the first to the last.
     pub refused_seconds: f64,
-    /// Still refused when everything had settled.
+    /// Whether it still failed after the cluster had settled.
     pub at_end: bool,
 }
 
 impl ProbeReality {
-    /// Refused at least twice, a second or more apart, without an answer between.
+    /// Returns whether the probe failed continuously for at least a second.
     pub fn refused(&self) -> bool {
         self.refused_seconds >= 1.0
     }
 }
 
 impl Reality {
-    /// Replacements in all workloads, counted.
+    /// Sums `of` over the replacements of all workloads.
     pub fn count(&self, of: impl Fn(&Replacements) -> usize) -> usize {
         self.replacements.values().map(of).sum()
     }
 
-    /// Whether kubectl waits for ever for a pod: it stays Terminating, or is refused again and
-    /// again.
+    /// Returns whether kubectl waits forever for `pod`, because it stays Terminating or its
+    /// eviction is rejected repeatedly.
     pub fn stuck(&self, pod: &PodReality) -> bool {
         let name = format!("{}/{}", pod.namespace, pod.name);
         let retried = self.retried.as_ref().is_some_and(|retried| retried.contains(&name));
         self.left(pod) && (pod.fate == Fate::Terminating || retried)
     }
 
-    /// Whether kubectl wanted a pod gone and it is not. What failed for good is among these, as
-    /// kubectl tells it only at its end.
+    /// Returns whether kubectl tried to remove `pod` and it still exists. This includes permanent
+    /// failures, because kubectl reports those only when it exits.
     pub fn left(&self, pod: &PodReality) -> bool {
         let line = format!("evicting pod {}/{}", pod.namespace, pod.name);
         self.outcome == "hangs"
@@ -146,7 +145,7 @@ impl Reality {
         self.pods.iter().filter(|pod| pod.fate == fate).count()
     }
 
-    /// The names of what was not served for a second or longer, sorted.
+    /// Returns the names of the probes that failed for a second or longer.
     pub fn refused(&self) -> BTreeSet<&str> {
         self.probes
             .iter()
@@ -156,14 +155,13 @@ impl Reality {
     }
 }
 
-/// `Kind/namespace/name` of an object that states its kind.
+/// Returns `Kind/namespace/name` for an object that has a `kind` field.
 pub fn key(object: &Value) -> String {
     let field = |pointer: &str| object.pointer(pointer).and_then(Value::as_str).unwrap_or_default();
     format!("{}/{}/{}", field("/kind"), field("/metadata/namespace"), field("/metadata/name"))
 }
 
-/// The workload of a pod: its controller, a Deployment instead of the Deployment's ReplicaSet, or
-/// the pod itself.
+/// Returns the key of a pod's workload: its Deployment, its other controller, or the pod itself.
 pub fn owner(pod: &Value, replica_sets: &[impl Borrow<Value>]) -> String {
     let namespace = pod["metadata"]["namespace"].as_str().unwrap_or_default();
     let Some((kind, name)) = controller(pod) else {

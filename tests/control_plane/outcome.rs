@@ -14,13 +14,13 @@ pub enum Outcome {
     Passed,
     /// The plugin predicted or did something wrong. A second attempt could hide that.
     Wrong,
-    /// The plugin could not be judged: a component did not start, a setup step timed out, the
-    /// state did not develop as its file says, or the process was killed.
+    /// The plugin could not be tested: a component did not start, a setup step timed out, the
+    /// cluster did not behave as the state file says, or the process was killed.
     HarnessFailed,
 }
 
 impl Outcome {
-    /// The outcome of a process with this exit code. `None` means that it was killed.
+    /// Returns the outcome for an exit code. `None` means that the process was killed.
     pub fn of_exit(code: Option<i32>) -> Self {
         match code {
             Some(0) => Self::Passed,
@@ -30,7 +30,7 @@ impl Outcome {
     }
 }
 
-/// What a trial found, by who is at fault.
+/// The problems that a trial found, split by whether the plugin or the harness is at fault.
 #[derive(Default)]
 pub struct Problems {
     pub plugin: Vec<String>,

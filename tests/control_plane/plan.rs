@@ -1,5 +1,5 @@
-//! `drain-plan -o sh` on a real control plane: stopped in the middle and started again, its script
-//! drains every node, nothing is unserved meanwhile, and no cordon or taint is left.
+//! Runs the script from `drain-plan -o sh` on a real control plane, interrupts it, and resumes it.
+//! It must drain every node without an outage, and leave no cordon or taint.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -17,13 +17,13 @@ use crate::maintenance::elect;
 use crate::quiet;
 use crate::scene::{self, Scene};
 
-/// Names the state on which a process inside a namespace carries out a plan.
+/// The environment variable that passes the state file to the namespaced child process.
 pub const PLAN: &str = "CONTROL_PLANE_PLAN";
 
 const STATE: &str = "tests/control_plane/fixtures/five-nodes.yaml";
 
-/// The reboot: the machine comes back with another boot ID. The first time that it is n1's turn,
-/// somebody presses Ctrl-C.
+/// The maintenance command. It simulates a reboot by changing the boot ID. On its first run for n1,
+/// it sends Ctrl-C to the script instead.
 const WORK: &str = r#"echo "$NODE" >> worked
 if [ "$NODE" = n1 ] && [ ! -f stopped ]; then touch stopped; kill -INT "$PPID"; exit 0; fi
 kubectl patch node "$NODE" --subresource=status --type=merge -p '{"status": {"nodeInfo": {"bootID": "second"}}}'"#;
@@ -32,7 +32,7 @@ pub fn trial() -> Trial {
     scene::trial("plan", PLAN, STATE)
 }
 
-/// Plans, carries out, and returns what is wrong.
+/// Creates and runs a plan, and returns the problems found.
 pub fn play(file: &Path, components: &Path) -> Vec<String> {
     Scene::play(file, components, |scene| {
         let Scene { cluster, api, .. } = scene;
@@ -118,7 +118,7 @@ fn carry_out(cluster: &Cluster, components: &Path, api: &Api, problems: &mut Vec
             cordoned.len()
         ));
     }
-    // Each node had its turn, and only the one that was stopped had two.
+    // Each node was worked on once, and only the interrupted one twice.
     let mut worked: Vec<String> = fs::read_to_string(folder.join("worked"))
         .unwrap_or_default()
         .lines()
@@ -130,7 +130,8 @@ fn carry_out(cluster: &Cluster, components: &Path, api: &Api, problems: &mut Vec
     }
 }
 
-/// Services that had endpoints and then none, and budgets with fewer healthy pods than they want.
+/// Polls until `over` is set. Returns the Services that lost all their endpoints, and the PDBs that
+/// had fewer healthy pods than they require.
 fn unserved(api: &Api, over: &AtomicBool) -> BTreeSet<String> {
     let answered = || -> BTreeSet<String> {
         let slices = api.list("/apis/discovery.k8s.io/v1/endpointslices");

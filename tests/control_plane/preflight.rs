@@ -1,4 +1,4 @@
-//! Runs the preflight, live and on files, and holds the two documents against each other.
+//! Runs the preflight live, on captured files and on a snapshot, and compares the documents.
 
 use std::path::Path;
 use std::process::{Command, Output, Stdio};
@@ -10,13 +10,13 @@ use crate::observed::Reality;
 use crate::record;
 use crate::state::Drain;
 
-/// The fields that tell where the cluster came from, and so differ between the two.
+/// The fields that describe the input source, and therefore differ between live and files.
 const SOURCE_FIELDS: [&str; 4] = ["source", "cluster", "observedAt", "drainCommand"];
 
-/// How often the cluster is read again where it moved between two readings.
+/// Number of attempts, in case the cluster changes between two reads.
 const TRIES: usize = 3;
 
-/// The live document, once it is known to equal that of the captured files and of a snapshot.
+/// Returns the live document after checking that captured files and a snapshot give the same one.
 pub fn run(cluster: &Cluster, drain: &Drain, captured: &Path) -> Result<Value, String> {
     let mut tries = 1;
     loop {
@@ -31,8 +31,7 @@ pub fn run(cluster: &Cluster, drain: &Drain, captured: &Path) -> Result<Value, S
 fn as_captured(cluster: &Cluster, drain: &Drain, captured: &Path) -> Result<Value, String> {
     let live = from_snapshot(cluster, drain)?;
     let files = document(preflight(cluster, drain).arg("-f").arg(captured).arg("--complete"))?;
-    // Plain files do not tell how long a pod has been Terminating, so what becomes of it may not be
-    // known.
+    // Plain files do not show how long a pod has been Terminating, so the result may be unknown.
     let skips = drain.flags.iter().any(|flag| flag.starts_with("--skip-wait-for-delete-timeout"));
     if skips && (files["verdict"] == "unknown" || files["verdict"] == live["verdict"]) {
         return Ok(live);
@@ -52,8 +51,8 @@ fn as_captured(cluster: &Cluster, drain: &Drain, captured: &Path) -> Result<Valu
     }
 }
 
-/// The live document, once a snapshot has given the same one but for where and when it was read.
-/// What moves between the two readings may differ.
+/// Returns the live document after checking that a snapshot gives the same one, apart from its
+/// source and time. Retries, because the cluster may change between the two reads.
 fn from_snapshot(cluster: &Cluster, drain: &Drain) -> Result<Value, String> {
     let file = cluster.file("snapshot.json");
     let mut tries = 0;
@@ -83,19 +82,21 @@ fn from_snapshot(cluster: &Cluster, drain: &Drain) -> Result<Value, String> {
     }
 }
 
-/// The connection flags are given for files too, as the commands that are printed repeat them.
+/// Builds the preflight command. The connection flags are passed even for files, because suggested
+/// commands repeat them.
 pub fn preflight(cluster: &Cluster, drain: &Drain) -> Command {
     let mut command = question(&drain.nodes, &drain.flags);
     command.arg("--kubeconfig").arg(&cluster.kubeconfig);
     command
 }
 
-/// The same with `--dry-run=server`.
+/// Runs the preflight with `--dry-run=server`.
 pub fn ask_server(cluster: &Cluster, drain: &Drain) -> Result<Value, String> {
     document(preflight(cluster, drain).arg("--dry-run=server"))
 }
 
-/// The same drain as kubectl's; the preflight assumes two flags that kubectl does not.
+/// Builds a preflight of the same drain as kubectl's. The preflight turns on two flags by default
+/// that kubectl does not, so these are set to false unless the drain uses them.
 fn question(nodes: &[String], flags: &[String]) -> Command {
     let built = || env!("CARGO_BIN_EXE_kubectl-gpustack_ha").into();
     let mut command = Command::new(std::env::var_os("PREFLIGHT").unwrap_or_else(built));
@@ -108,12 +109,12 @@ fn question(nodes: &[String], flags: &[String]) -> Command {
     command
 }
 
-/// What is told of a captured cluster before the drain that really happened.
+/// Runs the preflight on a capture, with the nodes and flags of the observed drain.
 pub fn of_capture(captured: &Path, reality: &Reality) -> Result<Value, String> {
     document(question(&reality.nodes, &reality.flags).arg("-f").arg(captured).arg("--complete"))
 }
 
-/// What a preflight prints, once its exit code agrees with it.
+/// Runs a preflight, checks that its exit code matches its verdict, and returns its document.
 pub fn document(command: &mut Command) -> Result<Value, String> {
     let Output { status, stdout, stderr } =
         command.stdin(Stdio::null()).output().map_err(|error| format!("{command:?}: {error}"))?;
@@ -141,8 +142,8 @@ fn without_source(document: &Value) -> Value {
     document
 }
 
-/// The ways out with no more than what they come to. Plain files do not tell how long a pod has been
-/// Terminating or not Ready, on which it depends what helps against it.
+/// Removes the commands from the suggested fixes and keeps only their effects. The right command
+/// depends on how long a pod has been Terminating or not Ready, which plain files do not show.
 fn without_commands(mut document: Value) -> Value {
     let has_way = document["ways"][0].is_object();
     for way in document["ways"].as_array_mut().into_iter().flatten() {
@@ -151,7 +152,7 @@ fn without_commands(mut document: Value) -> Value {
         }
     }
     if has_way {
-        // It says what is done.
+        // This field describes the commands.
         document["headline"]["todo"].take();
     }
     document["noWayOut"].take();

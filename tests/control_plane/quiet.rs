@@ -1,4 +1,4 @@
-//! When a cluster has come to rest.
+//! Waits for a cluster to settle.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -8,7 +8,7 @@ use serde_json::Value;
 use crate::api::{Api, namespace, text};
 use crate::observed;
 
-/// What a drain and its consequences change; leases and events are not among them.
+/// The lists that a drain affects. Leases and events are left out.
 const WATCHED: [&str; 7] = [
     "/api/v1/pods",
     "/api/v1/nodes",
@@ -19,18 +19,18 @@ const WATCHED: [&str; 7] = [
     "/apis/batch/v1/jobs",
 ];
 
-/// When one of the watched objects last changed.
+/// Returns when any watched object last changed.
 pub fn changed(api: &Api) -> Instant {
     api.changed(&WATCHED)
 }
 
-/// Waits until nothing changed for two seconds and `done` holds, or nothing changed for `patience`,
-/// or `deadline` has passed.
+/// Waits until nothing has changed for two seconds and `done` is true, or nothing has changed for
+/// `patience`, or `deadline` has passed.
 pub fn settle(api: &Api, patience: Duration, deadline: Duration, done: impl Fn() -> bool) {
     let start = Instant::now();
     while start.elapsed() < deadline {
         std::thread::sleep(Duration::from_millis(500));
-        // What was done just before this call may not have changed anything yet.
+        // An action just before this call may not have had an effect yet.
         let still = changed(api).max(start).elapsed();
         if still > patience || (still > Duration::from_secs(2) && done()) {
             return;
@@ -38,8 +38,8 @@ pub fn settle(api: &Api, patience: Duration, deadline: Duration, done: impl Fn()
     }
 }
 
-/// The owners that have fewer replicas than they want, by how many; without those that they make only
-/// once a pod has ended.
+/// Returns the workloads that have fewer pods than desired, with the shortfall. A pod does not
+/// count as missing while its controller waits for the old one to terminate.
 pub fn missing(api: &Api) -> Vec<(String, usize)> {
     let (pods, sets) = (api.watched("/api/v1/pods"), api.watched("/apis/apps/v1/replicasets"));
     let mut owned: BTreeMap<String, Vec<&Value>> = BTreeMap::new();
@@ -59,8 +59,8 @@ pub fn missing(api: &Api) -> Vec<(String, usize)> {
                 continue;
             }
             let key = format!("{kind}/{}/{}", namespace(&owner), text(&owner, "/metadata/name"));
-            // A StatefulSet waits until the pod is no more, a Job with this policy until it has
-            // ended.
+            // A StatefulSet waits until the old pod is deleted. A Job with this policy waits until
+            // it has finished.
             let stands_in_the_way = |pod: &Value| match kind {
                 "StatefulSet" => true,
                 "Job" => owner["spec"]["podReplacementPolicy"] == "Failed" && !ended(pod),
@@ -95,7 +95,7 @@ fn wanted(kind: &str, owner: &Value) -> u64 {
     if finished { 0 } else { number("/spec/parallelism").unwrap_or(1).min(left) }
 }
 
-/// Neither ended nor being deleted.
+/// Returns whether the pod is neither finished nor terminating.
 pub fn active(pod: &Value) -> bool {
     !pod["metadata"]["deletionTimestamp"].is_string() && !ended(pod)
 }

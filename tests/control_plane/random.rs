@@ -1,10 +1,12 @@
-//! Clusters that nobody designed: a seed makes a state, which is played and compared like the
-//! designed ones, and a table sums up.
+//! Generates random cluster states from seeds. They are run and compared like the states in
+//! `states/`, and the results are summarized in a table.
 //!
-//! Most states are made around one hard thing (`scenes.rs`); chance decides everything else. Seeds
-//! from 10,000 on have little room left instead (`crowded.rs`), those from 20,000 on are larger
-//! clusters with many workloads (`busy.rs`), and those from 30,000 on are made around what makes the
-//! next pod another one (`next_pod.rs`).
+//! The seed range selects the generator:
+//!
+//! - Below 10,000: mostly one hard scenario (`scenes.rs`) in random surroundings.
+//! - From 10,000: little free capacity (`crowded.rs`).
+//! - From 20,000: larger clusters with many workloads (`busy.rs`).
+//! - From 30,000: replacements that differ from the evicted pod (`next_pod.rs`).
 
 mod busy;
 mod chart;
@@ -23,23 +25,23 @@ use serde_json::{Map, Value, json};
 
 use scenes::Scene;
 
-/// Raised whenever a seed begins to mean another state.
+/// The generator version. Increment it whenever a seed would produce a different state.
 pub const GENERATOR: u32 = 6;
 
-/// The seeds of a run that names none.
+/// The seeds that run if `SEEDS` is not set.
 const FIXED: RangeInclusive<u64> = 1..=30;
 
-/// From this seed on, states are made of plain workloads with little room left.
+/// The first seed of the clusters with plain workloads and little free capacity.
 const CROWDED: u64 = 10_000;
 
-/// From this seed on, states are ordinary busy clusters.
+/// The first seed of the busy clusters.
 const BUSY: u64 = 20_000;
 
-/// From this seed on, states are made around what makes the next pod another one.
+/// The first seed of the clusters whose replacements differ from the evicted pods.
 const NEXT_POD: u64 = 30_000;
 
-/// The seeds to play: `SEEDS=7`, `SEEDS=1..50` (both ends played), lists of these with commas; else
-/// the fixed ones, unless the states of another folder are played.
+/// Returns the seeds to run. `SEEDS` is a comma-separated list of numbers and inclusive ranges,
+/// such as `7` or `1..50`. Without it, the fixed seeds run, unless `STATES` is set.
 pub fn seeds() -> Vec<u64> {
     let Ok(stated) = std::env::var("SEEDS") else {
         if std::env::var_os("STATES").is_some() {
@@ -50,7 +52,7 @@ pub fn seeds() -> Vec<u64> {
     listed(&stated)
 }
 
-/// The seeds of such a list.
+/// Parses a list of seeds in the format of `SEEDS`.
 pub fn listed(stated: &str) -> Vec<u64> {
     let number = |text: &str| {
         text.trim().parse::<u64>().unwrap_or_else(|error| panic!("SEEDS: {text:?}: {error}"))
@@ -74,7 +76,7 @@ pub fn write(seed: u64) -> PathBuf {
     file
 }
 
-/// What a seed makes.
+/// A generated state.
 struct Made {
     head: Value,
     objects: Vec<Value>,
@@ -114,8 +116,8 @@ impl Made {
     }
 }
 
-/// How often a state must hold each hard thing, in percent of all states. What has to end badly is
-/// known beforehand only where the state is built so; the table tells how many really did.
+/// The minimum percentage of states that must contain each hard scenario. A bad outcome is known in
+/// advance only if the state is built for it; the result table shows how many really had one.
 const SHARES: [(&str, usize); 7] = [
     (scenes::UNFINISHED, 33),
     (scenes::PORT, 10),
@@ -123,11 +125,11 @@ const SHARES: [(&str, usize); 7] = [
     (scenes::FINALIZER, 10),
     (scenes::REFILL, 10),
     (chart::CHART, 30),
-    // What `kubectl drain --dry-run=server` does not look at, and what it looks at only once.
+    // Problems that `kubectl drain --dry-run=server` does not check, or checks only once.
     (scenes::BLIND, 25),
 ];
 
-/// Without playing them: the seeds hold enough that is hard, and each is the same state every time.
+/// Checks, without a cluster, that the seeds contain enough hard scenarios and are deterministic.
 pub fn selftest() -> Trial {
     Trial::test("random::holds its shares of hard states", || {
         let mut problems = Vec::new();
@@ -155,7 +157,7 @@ pub fn selftest() -> Trial {
     })
 }
 
-/// The same numbers for the same seed on every machine (SplitMix64).
+/// A SplitMix64 random generator, which gives the same numbers on every machine.
 struct Dice(u64);
 
 impl Dice {
@@ -179,7 +181,8 @@ impl Dice {
     }
 }
 
-/// Where tenants and components live; pods are also asked for in `other`, where nothing runs.
+/// The namespaces of the generated workloads. Probes also create pods in `other`, where nothing
+/// runs.
 const NAMESPACES: [&str; 2] = ["app", "tenant"];
 
 struct Maker {
@@ -187,25 +190,25 @@ struct Maker {
     nodes: Vec<Value>,
     names: Vec<String>,
     drained: Vec<String>,
-    /// The hard things that the state holds.
+    /// The hard scenarios that the state contains.
     hard: BTreeSet<&'static str>,
     place: BTreeMap<String, Vec<String>>,
     probes: Vec<Value>,
     objects: Vec<Value>,
-    /// Done before all else, for the scene.
+    /// Steps that the scenario needs before all others.
     first_steps: Vec<Value>,
-    /// The pods that run in each namespace, for quotas.
+    /// Number of pods in each namespace, for sizing quotas.
     pods: BTreeMap<String, usize>,
-    /// The namespace and name of what can be scaled and restarted.
+    /// The namespace and name of each Deployment that a step may scale or restart.
     deployments: Vec<(String, String)>,
     chart: bool,
     kueue: bool,
     bare_pods: bool,
-    /// Flags that the scene gives or takes away; chance does not touch them.
+    /// Drain flags that the scenario forces on or off.
     flags: BTreeMap<&'static str, bool>,
 }
 
-/// Flags that would spoil a scene.
+/// Drain flags that would defeat a scenario.
 const SPOILERS: [&str; 7] = [
     "--disable-eviction",
     "--timeout=20s",
@@ -241,7 +244,7 @@ impl Maker {
         }
     }
 
-    /// The nodes, which of them are drained, and what the state is about.
+    /// Generates the nodes, picks those to drain, and returns the scenario.
     fn cluster(&mut self) -> Scene {
         let scene = self.dice.pick(&scenes::WEIGHED);
         self.chart = self.dice.chance(38);
@@ -276,8 +279,7 @@ impl Maker {
                 taints.push(json!({"key": "dedicated", "value": "gpu", "effect": effect}));
             }
             let mut node = json!({"name": name, "labels": labels, "taints": taints});
-            // The chart's components have priorities: where room is scarce, they would evict
-            // others.
+            // The chart's components have priorities, and would preempt other pods on small nodes.
             if !self.chart && self.dice.chance(22) {
                 node["allocatable"] = self.dice.pick(&[
                     json!({"cpu": "2"}),
@@ -303,7 +305,7 @@ impl Maker {
         scene
     }
 
-    /// What happens before the drain, and the drain.
+    /// Generates the steps before the drain, and the drain itself.
     fn steps(&mut self) -> Vec<Value> {
         let others: Vec<String> =
             self.names.iter().filter(|name| !self.drained.contains(name)).cloned().collect();
@@ -314,7 +316,7 @@ impl Maker {
             if self.dice.chance(35) {
                 steps.push(json!({"cordon": [other]}));
             } else {
-                // One node after another: the first is uncordoned before the next, or forgotten.
+                // Drain another node first. It is either uncordoned afterwards or forgotten.
                 steps.push(
                     json!({"drainBefore": {"nodes": [other], "flags": ["--ignore-daemonsets", "--delete-emptydir-data", "--force"]}}),
                 );

@@ -1,4 +1,4 @@
-//! Runs the real `kubectl drain` and writes down what it does.
+//! Runs the real `kubectl drain` and records what it does.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File};
@@ -20,14 +20,14 @@ use crate::observed::{self, Fate, NodeReality, PodReality, ProbeReality, Reality
 use crate::quiet;
 use crate::state::{Drain, Kueue, Probe, State};
 
-/// kubectl repeats a refused eviction every 5 s: two repetitions without any change, and some.
+/// kubectl retries a rejected eviction every 5 s. This covers two retries plus a margin.
 const QUIET: Duration = Duration::from_secs(12);
 const DEADLINE: Duration = Duration::from_secs(120);
 /// A Job replaces failed pods after 10 s, then 20, then 40.
 const BACKOFF: Duration = Duration::from_secs(45);
 
-/// How long nothing may change until nothing will: longer where a Job may still make pods, or a
-/// real Kueue starts.
+/// Returns how long the cluster must be unchanged to count as settled. That is longer if a Job may
+/// still create pods, or a real Kueue is starting.
 fn patience(api: &Api, state: &State, missing_before: &BTreeMap<String, usize>) -> Duration {
     if state.kueue == Kueue::Real {
         return kueue::PATIENCE;
@@ -38,7 +38,7 @@ fn patience(api: &Api, state: &State, missing_before: &BTreeMap<String, usize>) 
     if quiet::missing(api).iter().any(late) { BACKOFF } else { QUIET }
 }
 
-/// Drains, waits until the cluster has come to rest, and tells what there is then.
+/// Runs the drain, waits for the cluster to settle, and returns what was observed.
 pub fn observe(cluster: &Cluster, api: &Api, state: &State, drain: &Drain) -> Reality {
     let before = api.list("/api/v1/pods");
     let sets = api.list("/apis/apps/v1/replicasets");
@@ -49,13 +49,13 @@ pub fn observe(cluster: &Cluster, api: &Api, state: &State, drain: &Drain) -> Re
         state.probe.iter().map(|probe| start_probe(&cluster.kubeconfig, probe, &stop)).collect();
 
     let (ended, words, late) = run(cluster, api, state, drain, &missing_before);
-    // An API whose backend is back is looked at again only after some seconds.
+    // An APIService becomes Available only a few seconds after its backend is back.
     let available = || {
         api.list("/apis/apiregistration.k8s.io/v1/apiservices")
             .iter()
             .all(|api| condition(api, "Available"))
     };
-    // What starts slowly is Ready in the end; what never is, says so.
+    // Wait for slow pods. Pods that never become Ready are marked by an annotation.
     let starting = |pod: &Value| {
         let annotated = pod["metadata"]["annotations"]["test.gpustack-ha/never-ready"].is_string();
         quiet::active(pod)
@@ -124,7 +124,7 @@ pub fn observe(cluster: &Cluster, api: &Api, state: &State, drain: &Drain) -> Re
     }
 }
 
-/// Uncordons the drained nodes, and waits until what can run on them does.
+/// Uncordons the drained nodes and waits for the pods that can run on them.
 fn uncordon(cluster: &Cluster, api: &Api, drain: &Drain) {
     let arguments: Vec<String> =
         std::iter::once("uncordon".to_owned()).chain(drain.nodes.iter().cloned()).collect();
@@ -136,8 +136,8 @@ fn uncordon(cluster: &Cluster, api: &Api, drain: &Drain) {
     quiet::settle(api, QUIET, Duration::from_secs(60), complete);
 }
 
-/// Whether `kubectl drain --dry-run=server` finds nothing wrong within 8 s; it repeats what is
-/// refused, like the real one.
+/// Returns whether `kubectl drain --dry-run=server` succeeds within 8 s. Like a real drain, it
+/// retries rejected evictions.
 pub fn dry_run(cluster: &Cluster, drain: &Drain) -> bool {
     let arguments =
         ["drain"].into_iter().chain(drain.nodes.iter().chain(&drain.flags).map(String::as_str));
@@ -146,7 +146,8 @@ pub fn dry_run(cluster: &Cluster, drain: &Drain) -> bool {
     cluster.run_kubectl(&arguments).status.success()
 }
 
-/// Whether kubectl came to an end by itself, what it printed, and what of it after the last change.
+/// Runs the drain. Returns whether kubectl exited by itself, its output, and the part of the output
+/// that followed the last change in the cluster.
 fn run(
     cluster: &Cluster,
     api: &Api,
@@ -193,7 +194,7 @@ fn run(
     (ended, words, late)
 }
 
-/// The Ready pods of each workload, counted.
+/// Counts the Ready pods of each workload.
 fn ready(pods: &[Value], sets: &[Value]) -> BTreeMap<String, usize> {
     let mut counts = BTreeMap::new();
     for pod in pods.iter().filter(|pod| quiet::active(pod) && condition(pod, "Ready")) {
@@ -202,7 +203,8 @@ fn ready(pods: &[Value], sets: &[Value]) -> BTreeMap<String, usize> {
     counts
 }
 
-/// The leases of the state whose holder, a pod by its name or its node's, is on a drained node.
+/// Returns the state's Leases whose holder is on a drained node, each with that pod. A holder
+/// identity names either the pod or its node.
 fn leaders(
     api: &Api,
     state: &State,
@@ -244,7 +246,8 @@ fn exhausted(budgets: &[Value]) -> BTreeSet<String> {
     budgets.iter().filter(none_left).map(name).collect()
 }
 
-/// The pods in lines like `error when evicting pods/"web-1" -n "app" (will retry after 5s): …`.
+/// Extracts the pods from lines like `error when evicting pods/"web-1" -n "app" (will retry after
+/// 5s): …`.
 fn retried(words: &str) -> BTreeSet<String> {
     let pod = |line: &str| {
         let mut quoted =
@@ -255,13 +258,13 @@ fn retried(words: &str) -> BTreeSet<String> {
     words.lines().filter_map(pod).collect()
 }
 
-/// After which kubectl itself gives a node up or passes over what stays Terminating, whether
-/// anything changes or not.
+/// Returns the time after which kubectl gives up on a node or skips Terminating pods, even if
+/// nothing changes.
 fn timeout(drain: &Drain) -> Duration {
     let flag = |name: &str| drain.flags.iter().find_map(|flag| flag.strip_prefix(name));
     let seconds = |text: &str| text.strip_suffix('s').unwrap_or(text).parse().unwrap_or(0);
     let stated = flag("--timeout=").map_or(0, seconds);
-    // It counts from the end of the grace period.
+    // This timeout starts at the end of the grace period.
     let skip = flag("--skip-wait-for-delete-timeout=").map_or(0, |text| seconds(text) + 32);
     Duration::from_secs(stated + skip)
 }
@@ -274,7 +277,7 @@ fn fate(pod: &Value, after: &[Value]) -> Fate {
     }
 }
 
-/// Reads kubectl's own report: a node is drained, could not be, or was never reached.
+/// Parses kubectl's output into the outcome of each node.
 fn per_node(drain: &Drain, ended: bool, words: &str) -> Vec<NodeReality> {
     let mut hanging = !ended;
     drain
@@ -350,8 +353,8 @@ fn replacements(
             found.entry(key.clone()).or_default().not_created = new;
         }
     }
-    // What was missing before, as a Job waits before it makes pods anew, replaces nothing that this
-    // drain took.
+    // Pods that were already missing, for example during a Job's backoff, are not replacements for
+    // this drain.
     for (key, before) in missing_before {
         let made = before.saturating_sub(missing.get(key).copied().unwrap_or(0));
         if let Some(entry) = found.get_mut(key) {
@@ -373,7 +376,7 @@ fn replacements(
     found
 }
 
-/// The lines in their order, each only the first time.
+/// Returns the non-empty lines in order, without duplicates.
 fn once_each(words: &str) -> Vec<String> {
     let mut seen = BTreeSet::new();
     words
@@ -383,7 +386,8 @@ fn once_each(words: &str) -> Vec<String> {
         .collect()
 }
 
-/// Asks every 100 ms until told to stop; the first answer is had before this returns.
+/// Starts a thread that sends the probe every 100 ms until `stop` is set. Returns after the first
+/// response.
 fn start_probe(
     kubeconfig: &Path,
     probe: &Probe,

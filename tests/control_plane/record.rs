@@ -1,4 +1,4 @@
-//! Captures a cluster as a user would, and keeps captures for tests that run without one.
+//! Captures a cluster as a user would, and writes the recordings for the offline tests.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -45,7 +45,7 @@ const KINDS: [&str; 33] = [
     "deviceclasses",
 ];
 
-/// `kubectl get … -A -o yaml` of this moment.
+/// Saves the output of `kubectl get … -A -o yaml` and returns the file.
 pub fn capture(cluster: &Cluster) -> PathBuf {
     let arguments = ["get", &KINDS.join(","), "-A", "-o", "yaml"].map(str::to_owned);
     let output = cluster.run_kubectl(&arguments);
@@ -55,7 +55,7 @@ pub fn capture(cluster: &Cluster) -> PathBuf {
     file
 }
 
-/// Keeps the capture as it is in the folder that `KEEP` names, if there is one.
+/// Copies the capture to the directory in `KEEP`, if that is set.
 pub fn keep(state: &Path, captured: &Path) {
     if let Some(folder) = std::env::var_os("KEEP") {
         fs::create_dir_all(&folder).expect("the folder to keep captures in");
@@ -75,7 +75,7 @@ pub fn write(state: &Path, captured: &Path, reality: &Reality) {
     items.retain(|item| !noise(item));
     items.iter_mut().for_each(strip);
     items.sort_by_key(|item| format!("{}{}", item["kind"], crate::observed::key(item)));
-    // An object a line: as YAML that is spread out, they were ten times as many.
+    // Write one object per line. Block-style YAML needs ten times as many lines.
     let lines = list["items"].as_array().into_iter().flatten().map(|item| format!("- {item}\n"));
     let yaml =
         lines.fold("apiVersion: v1\nkind: List\nitems:\n".to_owned(), |text, line| text + &line);
@@ -84,13 +84,13 @@ pub fn write(state: &Path, captured: &Path, reality: &Reality) {
     fs::write(folder.join(format!("{name}.reality.json")), json + "\n").expect("the recording");
 }
 
-/// What every cluster has and no rule reads.
+/// Returns whether `item` is a default object of every cluster that no rule reads.
 fn noise(item: &Value) -> bool {
     let name = item["metadata"]["name"].as_str().unwrap_or_default();
     match item["kind"].as_str() {
         Some("APIService") => item["spec"]["service"].is_null(),
-        // Those of the control plane's own controllers; one per namespace still tells that they
-        // were captured.
+        // Drop the accounts of the built-in controllers. The `default` account of each namespace
+        // still shows that the kind was captured.
         Some("ServiceAccount") => {
             item["metadata"]["namespace"] == "kube-system" && name != "default"
         }
@@ -105,7 +105,7 @@ fn strip(value: &mut Value) {
     match value {
         Value::Object(fields) => {
             fields.retain(|field, value| !unread(field, value));
-            // Keys of these are the user's words, whatever they look like.
+            // The keys of these maps are user-defined, even if they look like field names.
             let kept = ["labels", "matchLabels", "selector", "nodeSelector", "annotations"];
             fields
                 .iter_mut()
@@ -120,11 +120,11 @@ fn strip(value: &mut Value) {
     }
 }
 
-/// Fields that no rule reads.
+/// Returns whether no rule reads this field.
 fn unread(field: &str, value: &Value) -> bool {
     match field {
-        // Those of mirror pods, claims, classes and a Job's index decide something; all others are
-        // the test's own or noise.
+        // Annotations matter for mirror pods, claims, classes and Job indexes. All others belong to
+        // the harness or are noise.
         "annotations" => ![
             "kubernetes.io/config",
             "pv.kubernetes.io/",
@@ -136,7 +136,7 @@ fn unread(field: &str, value: &Value) -> bool {
         .any(|read| value.to_string().contains(read)),
         "managedFields" | "env" | "envFrom" | "image" | "imageID" | "imagePullPolicy"
         | "caBundle" | "volumeMounts" => true,
-        // Of what a node says of itself the kubelet's version decides something.
+        // Of a node's system info, only the kubelet version matters.
         "architecture"
         | "bootID"
         | "containerRuntimeVersion"

@@ -1,6 +1,6 @@
-//! What each command may do, on the real API server with its own RBAC and audit log: the rights
-//! that `--explain-rbac` prints suffice, none taken away makes an answer milder, and no command
-//! sends a verb that writes.
+//! Tests the permissions of each command against the real API server's RBAC and audit log. The
+//! rules that `--explain-rbac` prints must suffice, removing a permission must never improve a
+//! verdict, and no command may write.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -18,7 +18,7 @@ use crate::scene::{self, Scene};
 use crate::state::Drain;
 use crate::views;
 
-/// Names the state whose rights a process inside a namespace plays.
+/// The environment variable that passes the state file to the namespaced child process.
 pub const RIGHTS: &str = "CONTROL_PLANE_RIGHTS";
 
 /// States with different verdicts: hangs, at risk, safe.
@@ -36,8 +36,8 @@ pub fn trials() -> Vec<Trial> {
     STATES.into_iter().map(trial).collect()
 }
 
-/// Plays a state up to its drain, and returns what is wrong with the answers of users with some
-/// rights.
+/// Runs a state up to its drain, runs the commands as restricted users, and returns the problems
+/// found.
 pub fn play(file: &Path, components: &Path) -> Vec<String> {
     Scene::play(file, components, |scene| {
         let Scene { cluster, api, .. } = scene;
@@ -60,11 +60,11 @@ pub fn play(file: &Path, components: &Path) -> Vec<String> {
 struct Users<'a> {
     cluster: &'a Cluster,
     drain: &'a Drain,
-    /// The namespace of users who have rights in one alone.
+    /// The namespace of the users who have permissions in only one.
     one: &'a str,
 }
 
-/// What came of a command.
+/// The result of a command.
 struct Answer {
     exit: Option<i32>,
     document: Option<Value>,
@@ -92,7 +92,7 @@ impl Users<'_> {
             .expect("the binary")
     }
 
-    /// The commands that read, with the word that tells them apart.
+    /// Returns the arguments of each read-only command. The first word identifies the command.
     fn commands(&self) -> Vec<Vec<String>> {
         let preflight =
             ["drain-preflight".to_owned()].into_iter().chain(self.drain.nodes.iter().cloned());
@@ -137,8 +137,8 @@ impl Users<'_> {
         assert!(output.status.success(), "{}\n{text}", String::from_utf8_lossy(&output.stderr));
     }
 
-    /// Applies what `--explain-rbac` prints, and grants it with the commands that it prints; makes
-    /// a user without each kind.
+    /// Applies the roles that `--explain-rbac` prints and binds them with the printed commands.
+    /// Also creates, for each kind, a user who may list every other kind.
     fn grant(&self) {
         for (command, namespace) in
             self.commands().iter().flat_map(|command| [(command, None), (command, Some(self.one))])
@@ -151,7 +151,8 @@ impl Users<'_> {
             let output = self.binary(&words);
             let text = String::from_utf8(output.stdout).expect("text");
             let user = format!("{}{}", command[0], namespace.map_or("", |_| "-in-one"));
-            // The names of the two ways are the same: the narrow one is given others.
+            // The cluster-wide and the namespaced roles have the same name, so rename them per
+            // user.
             let name = format!("gpustack-ha-{}", command[0]);
             let text = text.replace(&name, &format!("gpustack-ha-{user}"));
             self.apply(&text);
@@ -201,7 +202,7 @@ impl Users<'_> {
             &mut Kind::ALL.iter().filter(|kind| kind.info().namespaced),
         ));
         self.apply(&json!({"apiVersion": "v1", "kind": "List", "items": objects}).to_string());
-        // The authorizer sees the last of them a moment later.
+        // The authorizer sees new roles after a short delay.
         let started = Instant::now();
         let words = ["get", "pods", "-n", self.one, "--as", "one-namespace"].map(str::to_owned);
         while !self.cluster.run_kubectl(&words).status.success() {
@@ -213,7 +214,7 @@ impl Users<'_> {
         }
     }
 
-    /// Who has the rights that are printed gets the answer that the administrator gets.
+    /// Checks that a user with the printed permissions gets the same result as an administrator.
     fn suffice(&self, problems: &mut Vec<String>) {
         let same = |document: Option<&Value>, user: &str| {
             let mut document = document.cloned().unwrap_or_default();
@@ -234,8 +235,8 @@ impl Users<'_> {
                     found.exit, wanted.exit, found.errors
                 ));
             }
-            // A snapshot holds what moves by itself, such as leases; that it has no gap is what
-            // counts.
+            // A snapshot contains objects that keep changing, such as Leases, so check only that
+            // nothing was unread.
             if user == "snapshot" {
                 let gaps = found.document.map(|document| document["notRead"].clone());
                 if gaps != Some(json!([])) {
@@ -252,7 +253,8 @@ impl Users<'_> {
         }
     }
 
-    /// Each right taken away leaves the verdict, or makes it unknown and is named.
+    /// Checks that removing a permission either keeps the verdict, or makes it `unknown` and names
+    /// the permission.
     fn taken_away(&self, problems: &mut Vec<String>) {
         let preflight = &self.commands()[0];
         let full = self.administrator(preflight).verdict().to_owned();
@@ -296,7 +298,7 @@ impl Users<'_> {
         }
     }
 
-    /// Rights in one namespace: what lies in it is answered, the rest is unknown.
+    /// Checks users with permissions in one namespace: it is evaluated, and the rest is unknown.
     fn one_namespace(&self, problems: &mut Vec<String>) {
         let commands = self.commands();
         let full = self.administrator(&commands[0]).verdict().to_owned();
@@ -325,7 +327,7 @@ impl Users<'_> {
         }
     }
 
-    /// The audit log has what these commands did, and nothing of it writes.
+    /// Checks that the audit log contains the commands' requests, and that none is a write.
     fn never_write(&self, problems: &mut Vec<String>) {
         let log = fs::read_to_string(self.cluster.file("audit.log")).expect("the audit log");
         let events: Vec<Value> =

@@ -1,5 +1,5 @@
-//! The comparison can fail: a document that agrees with what happened, and one trial for each way
-//! in which it does not.
+//! Tests the comparison itself, with a document that matches the observed drain and one trial for
+//! each kind of mismatch.
 
 use libtest_mimic::{Failed, Trial};
 use serde_json::{Value, json};
@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 use crate::compare::compare;
 use crate::observed::Reality;
 
-/// A drain of one node: one pod goes and its replacement waits, one DaemonSet pod stays, a webhook
-/// is refused for two seconds.
+/// Builds an observed drain of one node: an evicted pod has a Pending replacement, a DaemonSet pod
+/// stays, and a webhook is down for two seconds.
 fn reality() -> Reality {
     let pod = |name: &str, workload: &str, fate: &str| json!({"namespace": "app", "name": name, "node": "n1", "workload": workload, "fate": fate});
     let value = json!({"nodes": ["n1"], "flags": [], "outcome": "finishes", "perNode": [{"node": "n1", "outcome": "finishes"}],
@@ -31,7 +31,7 @@ fn document() -> Value {
         "unserved": [{"what": "webhook", "name": "hook", "until": "replacement-ready", "certainty": "certain"}]})
 }
 
-/// A name, where the document is changed, and to what; each must be noticed.
+/// Changes to the document that must each be detected, as a name, a JSON pointer and a new value.
 const WRONG: [(&str, &str, &str); 21] = [
     ("no leader", "/leaders", "[]"),
     ("another leader", "/leaders/0/holder", r#""web-1""#),
@@ -60,7 +60,7 @@ const WRONG: [(&str, &str, &str); 21] = [
     ("false safe", "/verdict", r#""safe""#),
 ];
 
-/// The same drain, but `db-1` is refused for ever.
+/// Builds the same drain, except that the eviction of `db-1` is rejected forever.
 fn hanging() -> (Value, Reality) {
     let (mut document, mut reality) = (document(), reality());
     reality.outcome = "hangs".to_owned();
@@ -85,7 +85,7 @@ fn noticed(problems: Vec<String>) -> Result<(), Failed> {
     if problems.is_empty() { Err(Failed::from("nothing was noticed")) } else { Ok(()) }
 }
 
-/// Changes of both sides; each must be noticed.
+/// Returns trials that change the document and the observed drain. Each must detect a mismatch.
 fn both_wrong() -> Vec<Trial> {
     let hang = |name: &str, change: fn(&mut Value, &mut Reality)| {
         Trial::test(format!("comparison::notices {name}"), move || {

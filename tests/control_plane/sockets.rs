@@ -1,5 +1,5 @@
-//! What the simulated processes listen on: real sockets, answering TLS and HTTP as webhooks and
-//! aggregated API servers do.
+//! Real sockets for the simulated pods. They serve HTTP and TLS like webhooks and aggregated API
+//! servers.
 
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -13,7 +13,7 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use rustls::{ServerConfig, ServerConnection, StreamOwned};
 use serde_json::{Value, json};
 
-/// Every pod's sockets, by its uid.
+/// The sockets of all pods, by pod UID.
 pub struct Sockets {
     pods: Arc<Mutex<BTreeMap<String, PodSockets>>>,
     stop: Arc<AtomicBool>,
@@ -44,16 +44,15 @@ impl Sockets {
         Self { pods, stop, thread: Some(thread) }
     }
 
-    /// Listens on those of `ports` that the pod does not hold yet; returns those that somebody else
-    /// has.
+    /// Binds the `ports` that the pod does not hold yet, and returns those that are already in use.
     pub fn open(&self, uid: &str, address: IpAddr, ports: impl Iterator<Item = u16>) -> Vec<u16> {
         let mut pods = self.pods.lock().expect("sockets");
         let pod = pods.entry(uid.to_owned()).or_default();
         ports.filter(|&port| !pod.listen(address, port)).collect()
     }
 
-    /// Ends a pod's listeners and its accepted connections: the API server keeps those alive and
-    /// would go on being answered.
+    /// Closes a pod's listeners and its accepted connections. The API server keeps connections
+    /// alive, and would otherwise still get responses.
     pub fn close(&self, uid: &str) {
         if let Some(pod) = self.pods.lock().expect("sockets").remove(uid) {
             for connection in pod.connections {
@@ -108,11 +107,11 @@ impl PodSockets {
     }
 }
 
-/// Answers requests on one connection until it ends; `None` is that end.
+/// Serves requests on one connection. Returns `None` when the connection closes.
 fn serve(stream: TcpStream, config: Arc<ServerConfig>) -> Option<()> {
     let mut first = [0];
     stream.peek(&mut first).ok()?;
-    // 22 opens a TLS handshake.
+    // 22 is the first byte of a TLS handshake.
     if first[0] == 22 {
         answer(StreamOwned::new(ServerConnection::new(config).ok()?, stream))
     } else {
@@ -153,9 +152,9 @@ fn answer(stream: impl Read + Write) -> Option<()> {
     }
 }
 
-/// What a webhook says of an object, by the path at which it is called: it admits all, but `/deny/CODE`
-/// refuses with that status, and `/requests/MEBIBYTES` gives the first container of a pod that much
-/// memory.
+/// Returns a webhook's response, based on the request path. It allows everything, except that
+/// `/deny/CODE` rejects with that status and `/requests/MEBIBYTES` sets the memory request of a
+/// pod's first container.
 fn review(path: &str, object: &Value) -> Value {
     match path.trim_matches('/').split('/').collect::<Vec<_>>()[..] {
         ["deny", code] => {

@@ -1,4 +1,4 @@
-//! A state file: what the cluster holds, what is done to it, and what is expected to happen.
+//! The format of a state file: the cluster's objects, the steps to run, and the expected result.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -9,55 +9,53 @@ use serde_json::Value;
 
 use crate::observed;
 
-/// The first document of a state file, and the objects of the others.
+/// A parsed state file. The first YAML document has the settings, and the others are objects.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct State {
     #[allow(dead_code, reason = "it tells people what the file is")]
     kind: String,
-    /// One line that a person reads in the test's output.
+    /// A one-line description for the test output.
     pub title: String,
-    /// Which rule the state shows.
+    /// The rule that the state demonstrates.
     #[allow(dead_code, reason = "for the reader of the file")]
     rule: String,
-    /// Public reports of what the state shows, as `docs/reports.md` links them.
+    /// Public reports of the problem, as linked in `docs/reports.md`.
     #[serde(default)]
     #[allow(dead_code, reason = "the table of reports is held against the files")]
     reports: Vec<String>,
     pub nodes: Vec<Node>,
-    /// What runs in Kueue's pods.
+    /// Whether Kueue is simulated or real.
     #[serde(default)]
     pub kueue: Kueue,
-    /// `Kind/namespace/name` of a pod or of a pod's owner to the nodes of its pods, one entry per
-    /// pod.
+    /// The node of each pod, by the `Kind/namespace/name` of the pod or its owner.
     #[serde(default)]
     pub place: BTreeMap<String, Vec<String>>,
-    /// The name of a lease to the node of its holder.
+    /// The node of each Lease's holder, by Lease name.
     #[serde(default)]
     pub leases: BTreeMap<String, String>,
-    /// `Kind/namespace/name` of included workloads to replicas other than the file's.
+    /// Replica overrides for included workloads, by `Kind/namespace/name`.
     #[serde(default)]
     replicas: BTreeMap<String, u32>,
     /// Other files with objects, relative to this one.
     #[serde(default)]
     include: Vec<String>,
-    /// Done one after the other once the cluster is quiet; the last one is the drain that is
-    /// predicted.
+    /// Steps that run in order once the cluster has settled. The last one is the predicted drain.
     pub steps: Vec<Step>,
-    /// What must stay served is asked all the time.
+    /// Requests that are repeated during the drain to detect outages.
     #[serde(default)]
     pub probe: Vec<Probe>,
-    /// Absent in random states, which are held against the document alone.
+    /// Absent in random states, where only the document is compared with the real drain.
     #[serde(default)]
     pub expect: Expect,
     #[serde(skip)]
     pub objects: Vec<Value>,
-    /// How many of the objects, from the first on, come from included files.
+    /// Number of leading `objects` that come from included files.
     #[serde(skip)]
     pub included: usize,
 }
 
-/// Whether Kueue's pods are played like all others, or run Kueue.
+/// Whether Kueue's pods are simulated like all others, or run the real Kueue.
 #[derive(Deserialize, Default, PartialEq, Eq, Clone, Copy)]
 #[serde(rename_all = "lowercase")]
 pub enum Kueue {
@@ -66,7 +64,7 @@ pub enum Kueue {
     Real,
 }
 
-/// A node and what is special about it.
+/// A node, with its differences from the defaults.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Node {
@@ -78,29 +76,29 @@ pub struct Node {
     /// Overrides of 16 cpu, 64Gi memory, 110 pods.
     #[serde(default)]
     pub allocatable: BTreeMap<String, String>,
-    /// Its kubelet falls silent before the steps.
+    /// Whether its kubelet stops reporting before the steps run.
     #[serde(default)]
     pub not_ready: bool,
 }
 
-/// Something done to the cluster. Names are `Kind/namespace/name`.
+/// An action on the cluster. Objects are named as `Kind/namespace/name`.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub enum Step {
     Cordon(Vec<String>),
     Uncordon(Vec<String>),
     Delete(Vec<String>),
-    /// Owners deleted without what they own (`--cascade=orphan`).
+    /// Deletes owners without their dependents (`--cascade=orphan`).
     Orphan(Vec<String>),
     Scale(BTreeMap<String, u32>),
-    /// Workloads scaled down to their pods that have found a node.
+    /// Scales workloads down to the number of their scheduled pods.
     Trim,
     Restart(Vec<String>),
-    /// Objects created now, or changed.
+    /// Creates or updates objects.
     Apply(Vec<Value>),
-    /// Until nothing has changed for so many seconds.
+    /// Waits until nothing has changed for this many seconds.
     Settle(u64),
-    /// A drain that must finish, or is given up after 15 s.
+    /// A preparatory drain, which is abandoned after 15 s if it does not finish.
     DrainBefore(Drain),
     /// The drain that is predicted.
     Drain(Drain),
@@ -130,65 +128,64 @@ pub enum Probe {
     Apiservice(String),
 }
 
-/// What must be predicted, and what must happen; nothing where no verdict is stated.
+/// The expected prediction and the expected real result. Nothing is checked if `verdict` is empty.
 #[derive(Deserialize, Default)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Expect {
     pub verdict: String,
     /// `drain.outcome` of the document.
     pub outcome: String,
-    /// Codes of findings that must be there.
+    /// Required finding codes.
     #[serde(default)]
     pub findings: Vec<String>,
-    /// Codes of findings that must not be there.
+    /// Forbidden finding codes.
     #[serde(default)]
     pub absent: Vec<String>,
-    /// What the real drain does, as far as it is stated.
+    /// Expectations for the real drain.
     #[serde(default)]
     pub happens: Happens,
-    /// Whether the way out that the worst finding prints is tried after that, and for GPUStack's
-    /// models a reboot.
+    /// Whether to run the fix that the worst finding suggests afterwards, followed by a reboot if
+    /// there are GPUStack models.
     #[serde(default)]
     pub way_out: bool,
-    /// What must be said of the reboot after it.
+    /// The expected findings for a reboot after the drain.
     #[serde(default)]
     pub reboot: Viewed,
-    /// By view, what it must say of the whole cluster before the drain.
+    /// The expected findings of each view, for the whole cluster before the drain.
     #[serde(default)]
     pub views: BTreeMap<String, Viewed>,
 }
 
-/// What a view must say.
+/// The expected findings of a view.
 #[derive(Deserialize, Default)]
 #[serde(deny_unknown_fields)]
 pub struct Viewed {
-    /// Codes of findings that must be there.
+    /// Required finding codes.
     #[serde(default)]
     pub findings: Vec<String>,
-    /// Codes of findings that must not be there.
+    /// Forbidden finding codes.
     #[serde(default)]
     pub absent: Vec<String>,
 }
 
-/// Facts of the real drain; what is left out is not checked.
+/// Expectations for the real drain. Omitted fields are not checked.
 #[derive(Deserialize, Default)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Happens {
-    /// Only where it may differ from the predicted outcome, which is the worst that can be.
+    /// Needed only if the real outcome may differ from the predicted one, which is the worst case.
     pub outcome: Option<String>,
-    /// Pods of the drained nodes that are gone.
+    /// Number of pods on the drained nodes that were removed.
     pub gone: Option<usize>,
-    /// Pods that remain Terminating.
+    /// Number of pods that remain Terminating.
     pub terminating: Option<usize>,
-    /// Replacements in each state afterwards.
+    /// Number of Pending replacements. The next three fields count the other replacement states.
     pub pending: Option<usize>,
     pub crash_looping: Option<usize>,
     pub not_created: Option<usize>,
     pub landed: Option<usize>,
-    /// Names of webhook configurations and APIServices that were refused for a second or longer;
-    /// exactly these.
+    /// The exact set of webhook configurations and APIServices that fail for a second or longer.
     pub refused: Option<Vec<String>>,
-    /// A part of what kubectl printed.
+    /// An expected substring of kubectl's output.
     pub words: Option<String>,
 }
 

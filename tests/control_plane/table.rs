@@ -1,4 +1,4 @@
-//! Sums up how predictions and reality of random states agree.
+//! Summarizes how well the predictions for random states match the real drains.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, OpenOptions};
@@ -14,25 +14,25 @@ use crate::compare;
 use crate::observed::Reality;
 use crate::{preflight, random};
 
-/// What one state showed.
+/// The result of one random state.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Found {
-    /// Version of the generator and seed; filled in by the run, as the process that plays a state
-    /// does not know them.
+    /// The generator version. The parent process fills in this and the seed, because the child does
+    /// not know them.
     #[serde(default)]
     generator: u32,
     #[serde(default)]
     seed: u64,
-    /// Every disagreement.
+    /// Every mismatch between the prediction and the real drain.
     problems: Vec<String>,
-    /// `kubectl drain --dry-run=server` found nothing wrong.
+    /// Whether `kubectl drain --dry-run=server` succeeded.
     dry_run: bool,
     document: Value,
     reality: Reality,
 }
 
-/// From good to bad; a state is of one of these.
+/// The accuracy class of a state's prediction, from best to worst.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Class {
     Right,
@@ -75,7 +75,8 @@ impl Found {
         self.problems.iter().any(|problem| problem.starts_with("FALSE SAFE"))
     }
 
-    /// Something that people would want to be told before.
+    /// Returns whether the real drain had a problem that a user would want to know about in
+    /// advance.
     fn bad(&self) -> bool {
         let left = self.reality.replacements.values().any(|new| {
             new.pending
@@ -90,9 +91,9 @@ impl Found {
         self.reality.outcome != "finishes" || refused || left
     }
 
-    /// `unsafe` was told, and nothing that deserves it happened.
+    /// Returns whether the verdict was `unsafe` although the real drain did no harm.
     fn false_alarm(&self) -> bool {
-        // What nobody asked for while the drain ran may have been refused.
+        // A predicted outage that no probe covered may have really happened.
         let unasked = self.document["unserved"].as_array().into_iter().flatten().any(|row| {
             let asked = |probe: &crate::observed::ProbeReality| {
                 row["what"] == probe.what && row["name"] == probe.name
@@ -109,7 +110,7 @@ impl Found {
         self.reality.outcome != "finishes"
     }
 
-    /// A pod that waits, crashes or is missing, or something unserved, after a drain that finished.
+    /// Returns whether a drain that finished left an outage, or a Pending, crashing or missing pod.
     fn left_behind(&self) -> bool {
         let left = self
             .reality
@@ -120,13 +121,13 @@ impl Found {
             && (left || self.reality.probes.iter().any(|probe| probe.at_end && !probe.before))
     }
 
-    /// A disagreement that means that something left behind was not told.
+    /// Returns whether the prediction missed a problem that the drain left behind.
     fn untold(&self) -> bool {
         let untold = ["replacements", "after.pending", "refused", "nothing of it is Ready"];
         self.problems.iter().any(|problem| untold.iter().any(|word| problem.contains(word)))
     }
 
-    /// A kept result with what is told of its capture today, and how long the answer took.
+    /// Reruns the preflight on a kept capture. Returns the time it took and the updated result.
     fn asked_anew(file: &Path) -> (Duration, Self) {
         let text = fs::read_to_string(file).expect("a kept result");
         let mut found: Self = serde_json::from_str(&text).expect("a result");
@@ -143,7 +144,7 @@ impl Found {
         (took, found)
     }
 
-    /// Reads one line of the file of results, and compares again by today's rules.
+    /// Parses one line of a results file, and repeats the comparison with the current rules.
     fn judged(line: &str) -> Self {
         let mut found: Self = serde_json::from_str(line).expect("a result");
         if !found.document.is_null() {
@@ -153,16 +154,15 @@ impl Found {
     }
 }
 
-/// What states showed, by generator and seed; `None` if a state did not come to its end.
+/// Results by generator version and seed; `None` if the trial did not complete.
 type BySeed = BTreeMap<(u32, u64), Option<Found>>;
 
-/// What all states of a run showed.
+/// The results of all random states of a run.
 #[derive(Clone, Default)]
 pub struct Rows(Arc<Mutex<BySeed>>);
 
 impl Rows {
-    /// Reads what the process that played the state left behind, and says whether it is worth a
-    /// look.
+    /// Adds the result file of a trial, and returns whether the state should be kept for review.
     pub fn add(&self, seed: u64, result: &Path) -> bool {
         let mut found: Option<Found> =
             fs::read_to_string(result).ok().and_then(|text| serde_json::from_str(&text).ok());
@@ -177,8 +177,8 @@ impl Rows {
         notable
     }
 
-    /// The results that earlier runs wrote to files, whose names stand between commas; of a folder
-    /// that `KEEP` filled, the preflight is asked anew.
+    /// Reads the results of earlier runs from a comma-separated list of paths. For a directory that
+    /// `KEEP` filled, the preflight runs again on each capture.
     pub fn read(files: &str) -> Self {
         let text =
             |file: &str| fs::read_to_string(file).unwrap_or_else(|error| panic!("{file}: {error}"));
@@ -191,7 +191,7 @@ impl Rows {
         Self(Arc::new(Mutex::new(all.collect())))
     }
 
-    /// Prints the tables, unless no random state was played.
+    /// Prints the tables, unless no random state was run.
     pub fn print(&self) {
         let rows = self.0.lock().expect("rows");
         if rows.is_empty() {
@@ -233,7 +233,7 @@ impl Rows {
     }
 }
 
-/// Whether something was left undecided.
+/// Returns whether the verdict, the outcome or any replacement is `unknown`.
 fn undecided(document: &Value) -> bool {
     let replacements = document["evictions"].as_array().into_iter().flatten();
     document["verdict"] == "unknown"
@@ -245,7 +245,7 @@ fn count<T: Copy>(all: &[T], of: impl Fn(T) -> bool) -> usize {
     all.iter().filter(|one| of(**one)).count()
 }
 
-/// The states by what came of the prediction, the preflight's beside a dry run's.
+/// Formats the number of states in each class, for the preflight and for kubectl's dry run.
 fn classes(all: &[Option<&Found>], played: &[&Found]) -> String {
     let class = |wanted: Class| {
         count(all, |found| found.map_or(Class::NotPlayed, Found::class) == wanted).to_string()
@@ -284,9 +284,9 @@ fn classes(all: &[Option<&Found>], played: &[&Found]) -> String {
     text
 }
 
-/// The measures that the predictions are held to.
+/// Formats the accuracy targets and the measured values.
 fn targets(played: &[&Found]) -> String {
-    // Without a document nothing was told.
+    // Skip the states for which the preflight printed no document.
     let played: Vec<&Found> =
         played.iter().copied().filter(|found| !found.document.is_null()).collect();
     let played = played.as_slice();
@@ -354,8 +354,7 @@ fn targets(played: &[&Found]) -> String {
     text
 }
 
-/// Asks the preflight about each capture of a folder, as many at a time as there are cores, and
-/// says how long it took.
+/// Reruns the preflight on each capture in `folder`, with one thread per core, and prints timings.
 fn asked_anew(folder: &Path) -> Vec<Found> {
     let entries =
         fs::read_dir(folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
@@ -382,7 +381,7 @@ fn asked_anew(folder: &Path) -> Vec<Found> {
     all
 }
 
-/// Writes a result beside the capture in the folder that `KEEP` names.
+/// Writes a result next to its capture in the `KEEP` directory, if that is set.
 fn keep(found: &Found) {
     if let Some(folder) = std::env::var_os("KEEP") {
         let file = Path::new(&folder).join(format!("random-{}.json", found.seed));
@@ -390,7 +389,7 @@ fn keep(found: &Found) {
     }
 }
 
-/// Adds a line to the file that `RESULTS` names, from which the table over many runs is made.
+/// Appends a result to the `RESULTS` file, from which a table over many runs can be built.
 fn append(found: &Found) {
     if let Some(path) = std::env::var_os("RESULTS") {
         let line = serde_json::to_string(found).expect("JSON") + "\n";

@@ -1,4 +1,4 @@
-//! Commands at a terminal of their own, as a person has one, or behind a pipe; and how these end.
+//! Runs commands on a pseudo-terminal or with piped output, and interrupts them.
 
 use std::fs::File;
 use std::io::{ErrorKind, PipeReader, Read, Write};
@@ -14,21 +14,21 @@ use std::time::{Duration, Instant};
 use rustix::fs::{OFlags, fcntl_setfl};
 use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
 
-/// What ends a command, or what it has to bear.
+/// A way to interrupt a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Way {
     CtrlC,
     /// The terminal is closed.
     Hangup,
     Terminate,
-    /// Nobody reads its output any more.
+    /// The reader closes the output pipe.
     Pipe,
 }
 
 impl Way {
     pub const ALL: [Self; 4] = [Self::CtrlC, Self::Hangup, Self::Terminate, Self::Pipe];
 
-    /// The exit code of what it ends; `None` where the work goes on.
+    /// Returns the expected exit code, or `None` if the command should continue.
     pub fn exit(self) -> Option<i32> {
         match self {
             Self::CtrlC => Some(130),
@@ -39,17 +39,17 @@ impl Way {
     }
 }
 
-/// A command that runs.
+/// A running command.
 pub struct Run {
     pub child: Child,
-    /// Its end of the terminal; none behind a pipe.
+    /// The master side of the terminal; `None` if the output is piped.
     keys: Option<File>,
     said: Arc<Mutex<Vec<u8>>>,
     closed: Arc<AtomicBool>,
     reader: Option<JoinHandle<()>>,
 }
 
-/// How it ended.
+/// The exit code and the output of a command.
 #[derive(Debug)]
 pub struct Ended {
     pub exit: Option<i32>,
@@ -57,7 +57,7 @@ pub struct Ended {
 }
 
 impl Run {
-    /// At a terminal, which is its controlling one.
+    /// Starts `command` with a new controlling terminal.
     pub fn at_terminal(command: &Command) -> Self {
         let keys = openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY | OpenptFlags::CLOEXEC)
             .expect("a terminal");
@@ -67,7 +67,8 @@ impl Run {
         let end = File::options().read(true).write(true).open(name).expect("a terminal");
         fcntl_setfl(&keys, OFlags::NONBLOCK).expect("a terminal that does not block");
         let mut session = Command::new("setsid");
-        // Who runs these tests in the background may ignore Ctrl-C; a person at a terminal does not.
+        // Reset the signal handlers: a background test run may ignore Ctrl-C, but a user's shell
+        // does not.
         session.args(["--ctty", "env", "--default-signal=INT,HUP,TERM"]);
         session.arg(command.get_program()).args(command.get_args());
         session.envs(command.get_envs().filter_map(|(name, value)| Some((name, value?))));
@@ -82,12 +83,12 @@ impl Run {
         Self::reading(child, keys.try_clone().expect("a terminal"), Some(keys))
     }
 
-    /// Behind a pipe, which has all that it prints.
+    /// Starts `command` with standard output and standard error on one pipe.
     pub fn behind_pipe(command: &mut Command) -> Self {
         let (reader, writer) = std::io::pipe().expect("a pipe");
         let errors = writer.try_clone().expect("a pipe");
         let child = command.stdin(Stdio::null()).stdout(writer).stderr(errors).spawn();
-        // Its ends of the pipe must be gone here.
+        // Close this process's copies of the pipe's write end.
         command.stdout(Stdio::null()).stderr(Stdio::null());
         Self::reading(child.expect("the command"), nonblocking(reader), None)
     }
@@ -104,7 +105,7 @@ impl Run {
                     Err(error) if error.kind() == ErrorKind::WouldBlock => {
                         std::thread::sleep(Duration::from_millis(10));
                     }
-                    // A terminal that nobody has open any more.
+                    // Reading fails once the other side of the terminal is closed.
                     Err(_) => return,
                 }
             }
@@ -120,7 +121,7 @@ impl Run {
         self.keys.as_ref().expect("a terminal").write_all(keys.as_bytes()).expect("a key");
     }
 
-    /// Does that to it.
+    /// Interrupts the command in the given way.
     pub fn meet(&mut self, way: Way) {
         match way {
             Way::CtrlC => self.press("\u{3}"),
@@ -136,12 +137,12 @@ impl Run {
         }
     }
 
-    /// Waits for its end; one that does not end is killed.
+    /// Waits for the command to exit, and kills it after `patience`.
     pub fn end(mut self, patience: Duration) -> Ended {
         let started = Instant::now();
         let exit = loop {
             if let Some(status) = self.child.try_wait().expect("a child") {
-                // As shells have it where a signal ended it.
+                // Report a fatal signal as 128 plus its number, as shells do.
                 break status.code().or(status.signal().map(|signal| 128 + signal));
             }
             if started.elapsed() > patience {
@@ -151,7 +152,7 @@ impl Run {
             }
             std::thread::sleep(Duration::from_millis(20));
         };
-        // What it wrote last may still be on its way.
+        // Give the reader time to receive the last output.
         std::thread::sleep(Duration::from_millis(50));
         self.closed.store(true, Ordering::Relaxed);
         Ended { exit, said: self.said() }

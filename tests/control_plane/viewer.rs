@@ -1,5 +1,4 @@
-//! Users with the built-in `view` role who may also see nodes: what their preflight says of the
-//! same drain.
+//! Checks the preflight of a user who has the built-in `view` role and may also read nodes.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 
@@ -14,18 +13,19 @@ use crate::state::Drain;
 
 const USER: &str = "viewer";
 
-/// Begins the line that tells the test run what such a user got.
+/// The prefix of the line that reports this user's verdict to the parent process.
 const SAID: &str = "with the view role and nodes: ";
 
-/// Of so many drains this share, in percent, has to be answered; of fewer no share is told.
+/// The minimum percentage of drains that must get a definite verdict. It is checked only if there
+/// are at least `ENOUGH` drains.
 const WANTED: usize = 80;
 const ENOUGH: usize = 30;
 
-/// Begins the lines about what was wrong with that.
+/// The prefix of the lines that report a wrong result for this user.
 const WRONG: &str = "with the view role and nodes, wrong: ";
 
-/// What comes of webhooks and policies, which such a user does not see: that there are none is
-/// supposed, and said.
+/// Finding codes that depend on webhooks and admission policies. This user cannot read those, so
+/// the preflight assumes that there are none and says so.
 const CALLS: [&str; 8] = [
     "apiservice-unserved",
     "conversion-webhook-unserved",
@@ -37,12 +37,12 @@ const CALLS: [&str; 8] = [
     "webhook-unserved",
 ];
 
-/// How many asked, how many of them got a verdict, and how many a wrong one.
+/// Counters of all drains, of those with a definite verdict, and of those with a wrong result.
 static ASKED: AtomicUsize = AtomicUsize::new(0);
 static ANSWERED: AtomicUsize = AtomicUsize::new(0);
 static MISLED: AtomicUsize = AtomicUsize::new(0);
 
-/// Gives the user their rights.
+/// Creates the user's roles and bindings.
 pub fn grant(api: &Api) {
     let group = "rbac.authorization.k8s.io";
     let object = |kind: &str, name: &str| json!({"apiVersion": format!("{group}/v1"), "kind": kind, "metadata": {"name": name}});
@@ -61,7 +61,7 @@ pub fn grant(api: &Api) {
     }
 }
 
-/// What the user is told of a drain.
+/// Runs the preflight as this user.
 pub fn ask(cluster: &Cluster, drain: &Drain) -> Result<Value, String> {
     let document = preflight::document(preflight::preflight(cluster, drain).args(["--as", USER]))?;
     println!("{SAID}{}", compare::text(&document["verdict"]));
@@ -71,8 +71,8 @@ pub fn ask(cluster: &Cluster, drain: &Drain) -> Result<Value, String> {
     Ok(document)
 }
 
-/// Prints where a `safe` of theirs, or their advice, is wrong. `full` is what an administrator is
-/// told.
+/// Prints a problem if this user gets a false `safe` or wrong advice. `full` is the administrator's
+/// document.
 pub fn judge(document: &Value, full: &Value, reality: &Reality) {
     let findings = |document: &Value| document["findings"].as_array().cloned().unwrap_or_default();
     let mut problems = Vec::new();
@@ -97,7 +97,7 @@ pub fn judge(document: &Value, full: &Value, reality: &Reality) {
     problems.iter().for_each(|problem| println!("{WRONG}{problem}"));
 }
 
-/// Counts what a state's process printed.
+/// Updates the counters from the output of a trial's process.
 pub fn count(output: &str) {
     if let Some(verdict) = output.lines().find_map(|line| line.strip_prefix(SAID)) {
         ASKED.fetch_add(1, Ordering::Relaxed);
@@ -108,7 +108,7 @@ pub fn count(output: &str) {
     }
 }
 
-/// Prints the share that was answered; whether it is enough.
+/// Prints how many drains got a definite verdict, and returns whether that meets the target.
 pub fn holds() -> bool {
     let (asked, answered) = (ASKED.load(Ordering::Relaxed), ANSWERED.load(Ordering::Relaxed));
     if asked < ENOUGH {

@@ -1,5 +1,5 @@
-//! Runs the views: live and on files, against what the state expects and what the cluster's own
-//! controllers count, and watching a drain.
+//! Runs the views live, on files and in watch mode. Compares them with each other, with the state's
+//! expectations, and with the status that the real controllers report.
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -13,19 +13,18 @@ use crate::cluster::Cluster;
 use crate::state::Expect;
 use crate::{compare, record};
 
-/// Those that every state is looked at with. They have `-A`; all others are about the whole
-/// cluster.
+/// The views that run for every state, with `-A`. Other views always cover the whole cluster.
 const VIEWS: [&str; 3] = ["placement", "leases", "pdb"];
 
-/// Fields that tell where the cluster came from and when, and what hangs on the time.
+/// Fields that describe the source and time of the input, or that depend on the time.
 const SOURCE_FIELDS: [&str; 7] =
     ["source", "cluster", "observedAt", "headline", "verdict", "findings", "notAssessed"];
 
-/// Every disagreement between the live and the file form, with what the state expects, and with
-/// what the controllers count.
+/// Returns every mismatch between the live result, the result on files, the state's expectations
+/// and the controllers' status.
 pub fn run(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<String> {
     let mut problems = compared(cluster, captured, expect);
-    // A controller may have written in between, such as a taint: then both are asked once more.
+    // A controller may have changed something in between, such as a taint, so retry.
     for _ in 0..2 {
         if problems.is_empty() {
             break;
@@ -37,7 +36,7 @@ pub fn run(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<String> {
 }
 
 fn compared(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<String> {
-    // A server sends pods in protobuf, kubectl writes them as JSON or YAML.
+    // This also compares the decoders: the server sends protobuf, and kubectl writes JSON or YAML.
     let mut problems = match (pods(cluster, None), pods(cluster, Some(captured))) {
         (Ok(live), Ok(files)) => differing(&live, &files),
         (live, files) => [live.err(), files.err()].into_iter().flatten().collect(),
@@ -69,14 +68,14 @@ fn compared(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<String> 
     problems
 }
 
-/// The objects that were captured.
+/// Reads the objects of a capture.
 fn objects(captured: &Path) -> Vec<Value> {
     let text = fs::read_to_string(captured).expect("the capture");
     let list: Value = serde_saphyr::from_str(&text).expect("YAML");
     list["items"].as_array().cloned().unwrap_or_default()
 }
 
-/// Rollouts that stand still for want of a place, though nothing is said of them.
+/// Reports rollouts that are stalled on an unschedulable pod but have no finding.
 fn unforeseen(placement: &Value, captured: &Path) -> Vec<String> {
     let objects = objects(captured);
     let of_kind = |kind: &'static str| objects.iter().filter(move |item| item["kind"] == kind);
@@ -118,7 +117,7 @@ fn unforeseen(placement: &Value, captured: &Path) -> Vec<String> {
         .collect()
 }
 
-/// Deployments of which other numbers are told than their controller reports.
+/// Reports Deployments whose replica counts in the view differ from their status.
 fn miscounted(placement: &Value, captured: &Path) -> Vec<String> {
     let objects = objects(captured);
     let deployments = objects.iter().filter(|item| item["kind"] == "Deployment");
@@ -142,7 +141,7 @@ fn miscounted(placement: &Value, captured: &Path) -> Vec<String> {
     problems
 }
 
-/// The pods that a snapshot of the cluster, or of files, holds: one a line.
+/// Takes a snapshot of the cluster or of `files`, and returns each pod as one line of JSON.
 fn pods(cluster: &Cluster, files: Option<&Path>) -> Result<Vec<String>, String> {
     let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
     command.args(["snapshot", "--kubeconfig"]).arg(&cluster.kubeconfig);
@@ -158,7 +157,7 @@ fn pods(cluster: &Cluster, files: Option<&Path>) -> Result<Vec<String>, String> 
     Ok(pods.map(|line| line.trim().trim_end_matches(',').to_owned()).collect())
 }
 
-/// Pods that are not the same on both sides, from where they differ on.
+/// Reports the pods that differ, showing each from shortly before the first difference.
 fn differing(live: &[String], files: &[String]) -> Vec<String> {
     if live.len() != files.len() {
         return vec![format!("the server has {} pods, the files {}", live.len(), files.len())];
@@ -206,7 +205,7 @@ fn document(command: &mut Command) -> Result<Value, String> {
     }
 }
 
-/// A document without what differs from one moment to the next.
+/// Returns the document without the fields that depend on the source or the time.
 fn timeless(document: &Value) -> Value {
     let mut document = document.clone();
     if let Some(fields) = document.as_object_mut() {
@@ -216,8 +215,8 @@ fn timeless(document: &Value) -> Value {
     document
 }
 
-/// Takes what hangs on the time from the leases of a document that has any, and from who leads by
-/// them: nobody renews here, so that each runs out.
+/// Clears the time-dependent Lease fields and the leaders derived from them. Nothing renews Leases
+/// in these tests, so they all expire.
 pub fn without_ages(document: &mut Value) {
     for component in
         document.get_mut("components").and_then(Value::as_array_mut).into_iter().flatten()
@@ -238,14 +237,13 @@ pub fn without_ages(document: &mut Value) {
     }
 }
 
-/// A `placement --watch` that goes on while the cluster changes.
+/// A `placement --watch` process that runs while the cluster changes.
 pub struct Watch {
     child: Child,
     output: PathBuf,
 }
 
 impl Watch {
-    /// Starts it.
     pub fn begin(cluster: &Cluster) -> Self {
         let output = cluster.file("watched.json");
         let file = File::create(&output).expect("a file");
@@ -259,7 +257,7 @@ impl Watch {
         Self { child, output }
     }
 
-    /// Ends it as Ctrl-C does. By then it has shown how the cluster is now.
+    /// Stops the watch with SIGINT, and checks that its last document matches the current cluster.
     pub fn end(mut self, cluster: &Cluster) -> Result<(), String> {
         let now = document(&mut command(cluster, "placement"));
         sleep(Duration::from_secs(2));
@@ -290,7 +288,7 @@ impl Watch {
     }
 }
 
-/// How the process ended, within ten seconds; else it is killed.
+/// Waits up to ten seconds for the process to exit. Kills it and returns `None` otherwise.
 fn ended(child: &mut Child) -> Option<std::process::ExitStatus> {
     for _ in 0..100 {
         if let Ok(Some(status)) = child.try_wait() {

@@ -1,6 +1,6 @@
-//! Ordinary clusters with much to do: many small workloads with budgets, spreads and
-//! anti-affinities. The scheduler fills them beyond their room; then some workloads leave, so that
-//! free room lies unevenly.
+//! Generates busy clusters: many small workloads with PDBs, topology spread and anti-affinity. The
+//! nodes are overfilled and some workloads are then scaled to zero, so that free capacity is
+//! uneven.
 
 use std::collections::BTreeMap;
 
@@ -8,25 +8,24 @@ use serde_json::{Value, json};
 
 use super::{Maker, NAMESPACES};
 
-/// What a state of this kind is counted as.
+/// The label for states of this kind.
 pub const BUSY: &str = "busy";
 
-/// How much of all cores is asked for before some workloads leave, in percent.
+/// Percentage of the total CPU that is requested before some workloads are scaled to zero.
 const FILLED: usize = 112;
 
-/// What an agent on every node asks for, in thousandths of a core.
+/// CPU request of each DaemonSet pod, in millicores.
 const AGENT: usize = 100;
 
 impl Maker {
-    /// Six to thirty nodes, half to nearly full, and a drain of one to three.
+    /// Generates 6 to 30 nodes that are 50% to 95% full, and a drain of one to three of them.
     pub(super) fn busy(&mut self) -> Vec<Value> {
         self.hard.insert(BUSY);
         let cores = self.dice.pick(&[4, 8, 8, 16]);
         let room = self.busy_nodes(cores);
         self.agents();
         let full = self.dice.pick(&[50, 60, 70, 70, 80, 80, 85, 90, 95]);
-        // In half of the clusters those that leave were preferred on some of the nodes, which are
-        // emptier then.
+        // In half of the clusters, the removed workloads prefer one pool, which ends up emptier.
         let apart = self.dice.chance(50);
         let (mut asked, mut staying) = (2 * AGENT * self.names.len(), 2 * AGENT * self.names.len());
         let mut leaving: BTreeMap<String, usize> = BTreeMap::new();
@@ -57,7 +56,7 @@ impl Maker {
         ]
     }
 
-    /// Makes the nodes, and returns the thousandths of cores that they have together.
+    /// Generates the nodes and returns their total CPU in millicores.
     fn busy_nodes(&mut self, cores: usize) -> usize {
         let zones = self.dice.pick(&[2, 3, 3]);
         let unlike = self.dice.chance(25);
@@ -76,7 +75,7 @@ impl Maker {
         room
     }
 
-    /// Two DaemonSets, as every cluster has them.
+    /// Adds two typical DaemonSets.
     fn agents(&mut self) {
         for name in ["network", "logs"] {
             let labels = json!({"app": name});
@@ -89,14 +88,14 @@ impl Maker {
         }
     }
 
-    /// Makes a workload, and returns its key and what it asks for.
+    /// Adds a workload, and returns its key and its total CPU request in millicores.
     fn tenant(&mut self, index: usize, cores: usize, apart: bool) -> (String, usize) {
         let namespace = self.dice.pick(&NAMESPACES);
         let name =
             format!("{}-{index}", self.dice.pick(&["api", "cache", "queue", "web", "worker"]));
         let labels = json!({"app": name});
         let replicas = self.dice.pick(&[1, 1, 2, 2, 2, 3, 3, 3, 4, 5, 6, 10]).min(self.names.len());
-        // From an eightieth of a node to a quarter.
+        // Between 1/80 and 1/4 of a node.
         let milli_cpu = cores * self.dice.pick(&[12, 25, 25, 50, 50, 75, 100, 125, 250]);
         let mebibytes = milli_cpu * self.dice.pick(&[1, 2, 4, 4, 6]);
         let mut spec = json!({"containers": [container(milli_cpu, mebibytes)]});

@@ -1,5 +1,5 @@
-//! The chart's components as they are rendered, with replicas, spreads, budgets and strategies by
-//! chance.
+//! Generates an installation of the GPUStack chart, with random replicas, topology spread, PDBs and
+//! update strategies.
 
 use std::path::Path;
 use std::sync::OnceLock;
@@ -9,12 +9,13 @@ use serde_json::{Value, json};
 use super::Maker;
 use super::scenes::{self, Role, Scene};
 
-/// The state holds an install of the chart.
+/// The label for states that contain an installation of the chart.
 pub const CHART: &str = "the chart";
 
 const NAMESPACE: &str = "gpustack-system";
 
-/// The objects of the install's default values: `common.yaml` and `default.yaml` of the fixtures.
+/// Returns the objects of a default installation, from the fixtures `common.yaml` and
+/// `default.yaml`.
 fn fixture() -> &'static [Value] {
     static OBJECTS: OnceLock<Vec<Value>> = OnceLock::new();
     OBJECTS.get_or_init(|| {
@@ -28,8 +29,8 @@ fn fixture() -> &'static [Value] {
     })
 }
 
-/// A component: its Deployment, the name that the chart gives its budget, and the replicas that
-/// chance picks from.
+/// For each component: its Deployment, the name of its PDB in the chart, and the replica counts to
+/// pick from.
 const COMPONENTS: [(&str, &str, &[usize]); 6] = [
     ("gpustack-operator-worker", "gpustack-operator-worker", &[1, 2, 2, 3, 3]),
     ("kueue-controller-manager", "kueue-manager-pdb", &[1, 1, 2, 2, 3]),
@@ -61,7 +62,7 @@ impl Maker {
             json!({"apiservice": "v1.worker.gpustack.ai"}),
             json!({"apiservice": "v1beta2.visibility.kueue.x-k8s.io"}),
         ]);
-        // What is switched off in the values is not there, and neither are its leases.
+        // A component that is disabled in the values has no Deployment and no Leases.
         let off: Vec<&str> =
             ["node-feature-discovery-gc", "csi-nfs-controller", "csi-s3-controller"]
                 .into_iter()
@@ -114,7 +115,7 @@ impl Maker {
                 json!({"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}),
             ]);
         }
-        // Its leader election is switched on by the number of replicas.
+        // The chart enables leader election for this component if it has several replicas.
         if name == "node-feature-discovery-master" && role.replicas > 1 {
             template["spec"]["containers"][0]["args"] =
                 json!(["-enable-leader-election", "-port=8080"]);
@@ -131,7 +132,7 @@ impl Maker {
         self.budgets(NAMESPACE, budget, &labels, role.budgets);
     }
 
-    /// A component that the scene is not about.
+    /// Picks a random configuration for a component that is not part of the scenario.
     fn anyhow(
         &mut self,
         name: &str,
@@ -146,11 +147,11 @@ impl Maker {
         if self.dice.chance(35) {
             place = (0..replicas).map(|_| self.near()).collect();
         }
-        // The scheduler finds places for some of them, but a lease needs a holder.
+        // Leave the other pods to the scheduler, but place one, because a Lease needs a holder.
         if self.dice.chance(20) {
             place.truncate(1);
         }
-        // The chart has no key for a spread of these.
+        // The chart has no value for the topology spread of this component.
         if !name.starts_with("csi-s3") && self.dice.chance(45) {
             let key = self.dice.pick(&[
                 "kubernetes.io/hostname",
@@ -163,7 +164,7 @@ impl Maker {
             template["metadata"]["annotations"]["test.gpustack-ha/never-ready"] = json!("true");
         }
         if self.dice.chance(12) {
-            // What older charts gave.
+            // Older charts set this toleration.
             template["spec"]["tolerations"] = json!([{"operator": "Exists"}]);
         }
         let likely = if replicas > 1 { 35 } else { 8 };

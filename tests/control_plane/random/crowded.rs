@@ -1,14 +1,14 @@
-//! Clusters with little room left, of plain workloads that the scheduler has placed itself.
+//! Generates clusters with little free capacity, whose plain workloads the real scheduler places.
 
 use serde_json::{Value, json};
 
 use super::{Maker, NAMESPACES};
 
-/// What a state of this kind is counted as.
+/// The label for states of this kind.
 pub const CROWDED: &str = "little room";
 
 impl Maker {
-    /// Nodes of four cores, of which most are asked for, and a drain of one or two.
+    /// Generates 4-core nodes with most of their CPU requested, and a drain of one or two of them.
     pub(super) fn crowded(&mut self) -> Vec<Value> {
         self.hard.insert(CROWDED);
         let count = self.dice.pick(&[2, 3, 3, 4, 4, 5, 6]);

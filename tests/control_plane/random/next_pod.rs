@@ -1,21 +1,21 @@
-//! Clusters in which the next pod is not the one before: by a rollout that stands still, by
-//! deletion alone, by admission, by a quota, or as nobody makes it Ready.
+//! Generates clusters in which a replacement differs from the evicted pod, because of a stalled
+//! rollout, `OnDelete`, admission, a quota, or a readiness gate that nothing sets.
 
 use serde_json::{Value, json};
 
 use super::Maker;
 
-/// What a state of this kind is counted as.
+/// The label for states of this kind.
 pub const NEXT_POD: &str = "another next pod";
 
-/// What makes the next pod another one.
+/// The reason why a replacement differs from the evicted pod.
 #[derive(Clone, Copy, PartialEq)]
 enum Cause {
-    /// A rollout asks for more than any node has.
+    /// A rollout requests more than any node has.
     TooLarge,
-    /// A rollout's pods never are Ready.
+    /// A rollout's pods never become Ready.
     Unready,
-    /// A rollout that goes through: with a partition, or by deletion alone, later.
+    /// A healthy rollout, which a partition or `OnDelete` may delay.
     Fine,
     Quota,
     Requests,
@@ -24,7 +24,7 @@ enum Cause {
 }
 
 impl Maker {
-    /// Some workloads, each with one of the causes, and a drain.
+    /// Generates a few workloads, each with one of the causes, and a drain.
     pub(super) fn next_pods(&mut self) -> Vec<Value> {
         self.hard.insert(NEXT_POD);
         let count = self.dice.pick(&[2, 3, 3, 4]);
@@ -46,7 +46,8 @@ impl Maker {
                 Cause::Gate,
                 Cause::Judge,
             ]);
-            // A namespace each, as quotas and webhooks are for all of one.
+            // One namespace for each workload, because quotas and webhooks affect a whole
+            // namespace.
             let namespace = format!("team-{index}");
             self.objects.push(
                 json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}),
@@ -67,7 +68,7 @@ impl Maker {
         steps
     }
 
-    /// A workload, and the steps by which its next pod becomes another one.
+    /// Adds a workload, and returns the steps that make its next pod differ.
     fn changed(&mut self, namespace: &str, cause: Cause) -> Vec<Value> {
         let rolls = matches!(cause, Cause::TooLarge | Cause::Unready | Cause::Fine);
         let stateful = rolls && self.dice.chance(80) || self.dice.chance(20);
@@ -134,7 +135,7 @@ impl Maker {
         }
     }
 
-    /// A webhook for a resource of the namespace, served from another one.
+    /// Adds a webhook for `resource` in `namespace`, with its backend in another namespace.
     fn webhook(&mut self, namespace: &str, resource: &str, path: &str) {
         let (name, home) = (format!("hook-{namespace}"), "other");
         self.server(home, &name, &json!({"app": name}));
@@ -156,7 +157,7 @@ impl Maker {
         );
     }
 
-    /// One pod that listens, anywhere.
+    /// Adds a Deployment with one listening pod on a random node.
     fn server(&mut self, namespace: &str, name: &str, labels: &Value) {
         let container =
             json!({"name": "main", "image": "example", "ports": [{"containerPort": 8443}]});

@@ -1,20 +1,20 @@
-//! The hard thing that a state is made around.
+//! The hard scenarios that random states are built around.
 
 use serde_json::{Value, json};
 
 use super::Maker;
 
-/// The drain cannot finish, whatever chance adds.
+/// The drain cannot finish, whatever else is generated.
 pub const UNFINISHED: &str = "cannot finish";
 /// A process on the host's network binds a port that its pod does not declare.
 pub const PORT: &str = "undeclared port";
-/// A hard spread whose replicas fill every node.
+/// A `DoNotSchedule` spread constraint with a replica on every node.
 pub const SPREAD: &str = "hard spread without a spare node";
-/// Pods with Kueue's finalizer, and nobody to remove it.
+/// Pods have Kueue's finalizer, and no Kueue runs to remove it.
 pub const FINALIZER: &str = "finalizer with the webhook down";
-/// A budget that lets the next pod go only once a replacement is Ready.
+/// A PDB allows the next eviction only once a replacement is Ready.
 pub const REFILL: &str = "budget refilled by a replacement";
-/// Goes wrong where `kubectl drain --dry-run=server` sees nothing.
+/// A problem that `kubectl drain --dry-run=server` does not detect.
 pub const BLIND: &str = "unseen by a dry run";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -27,7 +27,7 @@ pub enum Scene {
     Free,
 }
 
-/// Every scene as often as it should come.
+/// The scenarios to pick from, each repeated according to its weight.
 pub const WEIGHED: [Scene; 50] = {
     let mut all = [Scene::Free; 50];
     let counts = [
@@ -56,22 +56,22 @@ impl Scene {
     }
 }
 
-/// What a scene demands of the workload that it is about.
+/// The configuration that a scenario requires of its main workload.
 pub struct Role {
     pub replicas: usize,
     pub place: Vec<String>,
-    /// Budgets over the workload's own labels, without their selectors.
+    /// PDB specs without selectors. They will select the workload's own labels.
     pub budgets: Vec<Value>,
 }
 
-/// A template's node selector for one node alone.
+/// Pins a template to one node with a node selector.
 fn pin(template: &mut Value, node: &str) {
     template["spec"]["nodeSelector"]["kubernetes.io/hostname"] = json!(node);
 }
 
 impl Maker {
-    /// Makes the scene, in the chart's components if the state holds the chart, else in a workload
-    /// of its own.
+    /// Builds the scenario from the chart's components if the state has them, or else from a new
+    /// workload.
     pub(super) fn scene(&mut self, scene: Scene) {
         if self.chart {
             self.install(scene);
@@ -100,7 +100,7 @@ impl Maker {
             let port = 8000 + u16::try_from(self.dice.below(2)).unwrap_or_default();
             self.template(namespace, "main", &labels, port)
         };
-        // Chance must not keep the pods from where the scene needs them.
+        // Remove random constraints that could keep the pods off the scenario's nodes.
         for field in ["nodeSelector", "affinity", "topologySpreadConstraints"] {
             template["spec"].as_object_mut().map(|spec| spec.remove(field));
         }
@@ -109,7 +109,7 @@ impl Maker {
         self.act(kind, namespace, "main", &labels, template, role);
     }
 
-    /// Writes down a workload as its role demands.
+    /// Adds a workload with the replicas, placement and PDBs of `role`.
     pub(super) fn act(
         &mut self,
         kind: &str,
@@ -147,7 +147,7 @@ impl Maker {
         }
     }
 
-    /// The drained node first, then the others.
+    /// Returns `count` nodes in round-robin order, starting with the drained node.
     fn round(&self, count: usize) -> Vec<String> {
         let drained = &self.drained[0];
         let others = self.names.iter().filter(|name| *name != drained);
@@ -155,14 +155,14 @@ impl Maker {
         (0..count).map(|index| all[index % all.len()].clone()).collect()
     }
 
-    /// Decides replicas, places and budgets of the workload that the scene is about, and changes
-    /// its template.
+    /// Picks the replicas, placement and PDBs of the scenario's main workload, and adjusts its
+    /// template.
     pub(super) fn role(&mut self, scene: Scene, labels: &Value, template: &mut Value) -> Role {
         let count = self.names.len();
         let mut role = Role { replicas: 1, place: self.round(1), budgets: Vec::new() };
         match scene {
             Scene::Port => {
-                // Most often one on every node, so that no place is free of them.
+                // Usually one replica on every node, so that the port is taken everywhere.
                 role.replicas = self.dice.pick(&[1, 2, count, count, count]).min(count);
                 role.place = self.round(role.replicas);
                 self.hard.extend([PORT, BLIND]);
@@ -202,7 +202,7 @@ impl Maker {
                 ])];
                 self.hard.insert(REFILL);
                 if self.dice.chance(35) {
-                    // No replacement has a place to go: the second pod waits for ever.
+                    // No replacement can be scheduled, so the second eviction waits forever.
                     pin(template, &self.drained[0].clone());
                     role.place = vec![self.drained[0].clone(); role.replicas];
                     self.hard.extend([UNFINISHED, BLIND]);
@@ -219,7 +219,7 @@ impl Maker {
                             json!("true")
                     }
                     _ => {
-                        // Kueue comes back elsewhere, if there is a place, and the pods are late.
+                        // Kueue restarts on another node if it fits, and the pods are only delayed.
                         self.hard.remove(FINALIZER);
                         self.hard.remove(BLIND);
                     }
@@ -255,7 +255,7 @@ impl Maker {
         role
     }
 
-    /// A drain that kubectl ends, or that a pod holds up without any budget.
+    /// Builds a drain that kubectl refuses, or that a pod blocks without any PDB.
     fn blocked_otherwise(&mut self) {
         self.hard.insert(UNFINISHED);
         let labels = json!({"app": "main", "team": self.dice.pick(&["red", "blue"])});

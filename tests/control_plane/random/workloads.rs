@@ -1,4 +1,4 @@
-//! What surrounds a scene: workloads, budgets, quotas, volumes and webhooks, by chance.
+//! Generates the random objects around a scenario: workloads, PDBs, quotas, volumes and webhooks.
 
 use serde_json::{Map, Value, json};
 
@@ -38,7 +38,7 @@ impl Maker {
             self.daemon_set("agent", tolerations);
         }
         for namespace in NAMESPACES {
-            // A budget that may cover several workloads, or overlap another one.
+            // A PDB that may select several workloads, or overlap another PDB.
             if self.dice.chance(6) {
                 let selector = self.dice.pick(&[
                     Some(json!({})),
@@ -54,7 +54,7 @@ impl Maker {
         }
     }
 
-    /// Classes whose pods preempt others, and one whose pods outrank all and never do.
+    /// May add two PriorityClasses: one that preempts, and a higher one that never does.
     pub(super) fn priorities(&mut self) {
         if !self.dice.chance(35) {
             return;
@@ -64,7 +64,7 @@ impl Maker {
         self.objects.push(class("meek", 2000, "Never"));
     }
 
-    /// Just enough pods, one or two more, or fewer than there are by now.
+    /// Adds a pod quota that is exactly full, has room for one or two more, or is already exceeded.
     fn quota(&mut self, namespace: &str) {
         let pods = self.pods.get(namespace).copied().unwrap_or_default();
         let quota = |pods: usize| json!({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "few", "namespace": namespace}, "spec": {"hard": {"pods": pods.to_string()}}});
@@ -76,7 +76,7 @@ impl Maker {
         }
     }
 
-    /// A workload with a volume that holds it to its node or zone, or moves with it.
+    /// Adds a workload with a volume that is tied to a node, tied to a zone, or free to move.
     fn with_volume(&mut self, namespace: &str, name: &str) {
         let labels = json!({"app": name, "team": self.dice.pick(&["red", "blue"])});
         let mut template = self.template(namespace, name, &labels, 8080);
@@ -131,7 +131,7 @@ impl Maker {
         self.maybe_budget(namespace, name, &labels);
     }
 
-    /// Kueue, its webhook on pods, and pods that carry its finalizer.
+    /// Adds Kueue, its pod webhook, and pods with its finalizer.
     pub(super) fn kueue(&mut self, scene: bool) {
         self.kueue = true;
         let namespace = "queue-system";
@@ -174,7 +174,7 @@ impl Maker {
             json!(["kube-system"]),
             json!(["kube-system", namespace, "tenant"]),
         ]);
-        // `*/*` would also hold the heartbeats of nodes and the work of every controller.
+        // A cluster-wide `*/*` would also block node heartbeats and every controller.
         let scope = if resource == "*/*" { "Namespaced" } else { "*" };
         self.objects.push(json!({"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration", "metadata": {"name": name},
             "webhooks": [{"name": "vpod.kb.io", "admissionReviewVersions": ["v1"], "sideEffects": "None", "failurePolicy": policy, "timeoutSeconds": 5,
@@ -195,7 +195,7 @@ impl Maker {
         }
     }
 
-    /// A pod that Kueue has admitted and that ends only once Kueue has removed its finalizer.
+    /// Adds a pod that Kueue has admitted. It is deleted only once Kueue removes its finalizer.
     pub(super) fn queued(&mut self, name: &str, node: String) {
         self.place.insert(format!("Instance/tenant/{name}"), vec![node]);
         *self.pods.entry("tenant".to_owned()).or_default() += 1;
@@ -223,7 +223,7 @@ impl Maker {
         self.probes.push(json!({"apiservice": "v1.metrics.example.com"}));
     }
 
-    /// Controllers on the host's network whose port is declared, or only their probe's.
+    /// Adds `hostNetwork` controllers whose port is either declared or appears only in a probe.
     fn storage(&mut self) {
         let labels = json!({"app": "storage", "team": self.dice.pick(&["red", "blue"])});
         let declared = self.dice.chance(35);
@@ -353,7 +353,7 @@ impl Maker {
         self.maybe_budget(namespace, name, labels);
     }
 
-    /// A node, more often the first ones, which are drained more often.
+    /// Picks a node, favoring the first ones, which are drained more often.
     pub(super) fn near(&mut self) -> String {
         let bound = if self.dice.chance(60) { self.names.len().min(2) } else { self.names.len() };
         let index = self.dice.below(bound);
@@ -404,7 +404,7 @@ impl Maker {
         );
     }
 
-    /// A pod template with everything that decides where its pods may go and how they behave.
+    /// Generates a pod template with random scheduling constraints and runtime behavior.
     pub(super) fn template(
         &mut self,
         namespace: &str,
@@ -482,7 +482,7 @@ impl Maker {
         if !affinity.is_empty() {
             spec["affinity"] = Value::Object(affinity);
         }
-        // The API takes one constraint per key.
+        // The API allows one constraint per topology key.
         let mut keys = ["kubernetes.io/hostname", "topology.kubernetes.io/zone"];
         if self.dice.chance(30) {
             keys.reverse();
