@@ -155,7 +155,7 @@ fn example(finding: &Value) -> String {
 }
 
 #[test]
-fn examples_are_what_is_said() {
+fn explain_examples_match_real_findings() {
     let mut old = Vec::new();
     for (code, command, cluster) in EXAMPLES {
         let document = asked(command, cluster);

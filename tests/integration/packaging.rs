@@ -15,7 +15,7 @@ fn read(path: &str) -> Value {
 }
 
 #[test]
-fn the_krew_manifest_is_ours() {
+fn krew_manifest_matches_the_package() {
     let manifest = read("krew/gpustack-ha.yaml");
     assert_eq!(manifest["metadata"]["name"], "gpustack-ha");
     assert_eq!(manifest["spec"]["homepage"], env!("CARGO_PKG_REPOSITORY"));
@@ -41,7 +41,7 @@ fn package(out: &std::path::Path, umask: &str, words: &[&str]) {
 
 #[cfg(unix)]
 #[test]
-fn equal_binaries_are_packed_into_equal_bytes() {
+fn release_archives_are_reproducible() {
     let folder = tempfile::tempdir().unwrap();
     let packed = ["022", "077"].map(|umask| {
         let place = folder.path().join(umask);
@@ -91,7 +91,7 @@ fn equal_binaries_are_packed_into_equal_bytes() {
 }
 
 #[test]
-fn the_proven_version_is_the_control_planes() {
+fn proven_kubernetes_version_matches_the_test_control_plane() {
     let module = text("tests/control_plane/components/go.mod");
     for version in gpustack_ha::commands::version::PROVEN_WITH {
         assert!(module.contains(&format!("k8s.io/kubernetes {version}")), "{version}");
@@ -116,7 +116,7 @@ const TAKEN: [(&str, &[&str]); 6] = [
 ];
 
 #[test]
-fn the_k9s_plugins_are_as_k9s_takes_them() {
+fn k9s_plugins_are_valid_and_use_free_shortcuts() {
     let plugins = read("plugins.yaml");
     assert_eq!(plugins.as_mapping().unwrap().len(), 1);
     let mut bound = BTreeSet::new();
@@ -151,7 +151,7 @@ fn the_k9s_plugins_are_as_k9s_takes_them() {
 }
 
 #[test]
-fn the_workflow_for_users_installs_this_version() {
+fn example_workflow_installs_the_current_version() {
     let workflow = read("examples/preflight.github.yaml");
     let version = &workflow["jobs"]["preflight"]["env"]["VERSION"];
     assert_eq!(version, concat!("v", env!("CARGO_PKG_VERSION")));

@@ -146,7 +146,7 @@ fn patched(objects: &[Value], command: &str) -> Option<(Vec<Value>, String)> {
 }
 
 #[test]
-fn a_budget_that_is_patched_as_told_holds_up_no_drain() {
+fn suggested_pdb_patch_unblocks_the_drain() {
     let mut tried = 0;
     for objects in CLUSTERS.iter() {
         for node in nodes(objects) {
@@ -298,7 +298,12 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: cases(), failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
-    fn the_order_changes_nothing(cluster: Index, node: Index, force: bool, keys in prop::collection::vec(any::<u32>(), 300)) {
+    fn object_order_does_not_change_the_result(
+        cluster: Index,
+        node: Index,
+        force: bool,
+        keys in prop::collection::vec(any::<u32>(), 300)
+    ) {
         let objects = &CLUSTERS[cluster.index(CLUSTERS.len())];
         let node = node.get(&nodes(objects)).clone();
         let mut keyed: Vec<(u32, &Value)> = objects.iter().enumerate().map(|(index, object)| (keys[index % keys.len()], object)).collect();
@@ -308,7 +313,12 @@ proptest! {
     }
 
     #[test]
-    fn what_is_beside_the_point_changes_nothing(cluster: Index, node: Index, force: bool, more in subsequence(beside_the_point(), 1..=7)) {
+    fn unrelated_objects_do_not_change_the_result(
+        cluster: Index,
+        node: Index,
+        force: bool,
+        more in subsequence(beside_the_point(), 1..=7)
+    ) {
         let objects = &CLUSTERS[cluster.index(CLUSTERS.len())];
         let node = node.get(&nodes(objects)).clone();
         let with: Vec<Value> = objects.iter().cloned().chain(more).collect();
@@ -316,7 +326,12 @@ proptest! {
     }
 
     #[test]
-    fn what_was_not_read_makes_nothing_milder(cluster: Index, node: Index, force: bool, withheld in subsequence(Kind::ALL.to_vec(), 1..=6)) {
+    fn unread_kinds_never_improve_a_drain_verdict(
+        cluster: Index,
+        node: Index,
+        force: bool,
+        withheld in subsequence(Kind::ALL.to_vec(), 1..=6)
+    ) {
         let objects = &CLUSTERS[cluster.index(CLUSTERS.len())];
         let node = node.get(&nodes(objects)).clone();
         let full = ask(objects, &node, force, &[]);
@@ -330,7 +345,10 @@ proptest! {
     }
 
     #[test]
-    fn what_was_not_read_makes_no_view_milder(cluster: Index, withheld in subsequence(Kind::ALL.to_vec(), 1..=6)) {
+    fn unread_kinds_never_improve_a_view_verdict(
+        cluster: Index,
+        withheld in subsequence(Kind::ALL.to_vec(), 1..=6)
+    ) {
         let objects = &CLUSTERS[cluster.index(CLUSTERS.len())];
         for (full, found) in views(objects, &[]).iter().zip(views(objects, &withheld)) {
             prop_assert!(
@@ -341,7 +359,11 @@ proptest! {
     }
 
     #[test]
-    fn an_empty_node_can_be_drained(cluster: Index, force: bool, withheld in subsequence(Kind::ALL.to_vec(), 0..=6)) {
+    fn an_empty_node_can_be_drained(
+        cluster: Index,
+        force: bool,
+        withheld in subsequence(Kind::ALL.to_vec(), 0..=6)
+    ) {
         let mut objects = CLUSTERS[cluster.index(CLUSTERS.len())].clone();
         objects.push(empty_node());
         let found = ask(&objects, "empty", force, &[]);
@@ -352,7 +374,12 @@ proptest! {
     }
 
     #[test]
-    fn a_standby_on_a_node_of_its_own_makes_nothing_worse(cluster: Index, node: Index, set: Index, force: bool) {
+    fn extra_replica_on_a_new_node_never_worsens_the_verdict(
+        cluster: Index,
+        node: Index,
+        set: Index,
+        force: bool
+    ) {
         let objects = &CLUSTERS[cluster.index(CLUSTERS.len())];
         let sets = free_to_move(objects);
         prop_assume!(!sets.is_empty());

@@ -166,7 +166,7 @@ fn rust_files(folder: &Path, found: &mut BTreeSet<String>) {
 }
 
 #[test]
-fn every_rule_is_shown_by_a_state_and_silent_in_another() {
+fn every_rule_has_a_positive_and_a_negative_state() {
     let states = states();
     let mut files = BTreeSet::new();
     rust_files(&root("src/kubernetes"), &mut files);

@@ -103,7 +103,7 @@ fn a_plain_drain_is_safe() {
 }
 
 #[test]
-fn a_kubelet_that_may_not_end_its_pods() {
+fn dead_webhook_on_pod_deletion_or_status_hangs_the_drain() {
     assert_eq!(two_replicas(vec![dead_webhook("", "pods", "DELETE")]), both("unsafe", "hangs"));
     assert_eq!(
         two_replicas(vec![dead_webhook("", "pods/status", "UPDATE")]),
@@ -118,7 +118,7 @@ fn a_kubelet_that_may_not_end_its_pods() {
 }
 
 #[test]
-fn a_scheduler_that_may_not_bind() {
+fn dead_webhook_on_bindings_blocks_replacements() {
     assert_eq!(
         two_replicas(vec![dead_webhook("", "pods/binding", "CREATE")]),
         both("at-risk", "finishes")
@@ -129,14 +129,14 @@ fn a_scheduler_that_may_not_bind() {
 }
 
 #[test]
-fn a_budget_whose_status_cannot_be_written() {
+fn dead_webhook_on_pdb_status_fails_the_drain() {
     let dead = || dead_webhook("policy", "poddisruptionbudgets/status", "UPDATE");
     assert_eq!(two_replicas(vec![dead(), budget("web", 1)]), both("unsafe", "fails"));
     assert_eq!(two_replicas(vec![dead()]), both("safe", "finishes"));
 }
 
 #[test]
-fn a_node_that_cannot_be_cordoned() {
+fn dead_webhook_on_nodes_prevents_the_cordon() {
     let mut objects = vec![dead_webhook("", "nodes", "UPDATE")];
     objects.extend(deployment("web", &["n1", "n2"], &plain()));
     let document = drain(objects.clone(), &[]);
@@ -153,7 +153,7 @@ fn a_node_that_cannot_be_cordoned() {
 }
 
 #[test]
-fn a_template_that_names_the_drained_node() {
+fn replacement_with_node_name_returns_to_the_drained_node() {
     let mut spec = plain();
     spec["nodeName"] = json!("n1");
     let document = drain(deployment("web", &["n1"], &spec), &[]);
@@ -162,7 +162,7 @@ fn a_template_that_names_the_drained_node() {
 }
 
 #[test]
-fn a_replacement_that_fits_only_by_preemption() {
+fn replacement_that_preempts_another_workload_is_unsafe() {
     let cluster = |low: i64| {
         let mut objects = deployment("web", &["n1", "n2"], &asking("1", 1000));
         objects.extend(deployment("low", &["n2"], &asking("1", low)));
@@ -178,7 +178,7 @@ fn a_replacement_that_fits_only_by_preemption() {
 }
 
 #[test]
-fn a_timeout_that_may_be_over_before_the_last_round() {
+fn timeout_that_may_expire_before_the_last_eviction_is_at_risk() {
     let mut objects = deployment("web", &["n1", "n1", "n2"], &plain());
     objects.push(budget("web", 1));
     let timeout = |text: &str| told(&drain(objects.clone(), &["--timeout", text]));
@@ -191,14 +191,14 @@ fn a_timeout_that_may_be_over_before_the_last_round() {
 }
 
 #[test]
-fn a_fix_names_the_values_file_only_for_the_install() {
+fn fix_for_a_non_gpustack_workload_does_not_mention_helm_values() {
     let mut objects = deployment("web", &["n1"], &plain());
     objects.push(budget("web", 0));
     assert!(!drain(objects, &[]).to_string().contains("in your Helm values"));
 }
 
 #[test]
-fn a_replacement_on_a_node_that_is_not_ready() {
+fn replacement_on_a_not_ready_node_hangs_the_drain() {
     let mut spec = plain();
     spec["tolerations"] = json!([{"key": "node.kubernetes.io/not-ready", "operator": "Exists"}]);
     let mut objects = deployment("web", &["n1", "n1"], &spec);
@@ -213,7 +213,7 @@ fn a_replacement_on_a_node_that_is_not_ready() {
 }
 
 #[test]
-fn kueue_on_a_node_that_is_not_ready_frees_no_pod() {
+fn kueue_on_a_not_ready_node_removes_no_finalizers() {
     let mut objects = deployment("kueue", &["n2"], &plain());
     for object in &mut objects {
         let labels =

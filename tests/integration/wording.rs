@@ -38,7 +38,7 @@ fn each_help_starts_with_two_examples_and_fits_on_one_screen() {
 }
 
 #[test]
-fn docs_and_explanations_use_the_words_of_kubernetes() {
+fn docs_and_explanations_use_kubernetes_terms() {
     let folders = ["docs", "src/document/explain"].map(|folder| fs::read_dir(folder).unwrap());
     let files =
         folders.into_iter().flatten().map(|file| file.unwrap().path()).chain(["README.md".into()]);
@@ -83,7 +83,7 @@ fn advised(file: &str, with: &BTreeSet<String>) -> BTreeSet<String> {
 }
 
 #[test]
-fn what_verify_advises_leaves_nothing_to_advise() {
+fn following_verify_advice_causes_no_new_advice() {
     let (mut wrong, mut tried) = (Vec::new(), 0);
     for file in recorded() {
         let first = advised(&file, &BTreeSet::new());

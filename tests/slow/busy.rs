@@ -62,7 +62,7 @@ fn document(mut preflight: Command) -> Value {
 
 /// Each fix that is tried costs a pass over all pods, and a larger cluster has more fixes.
 #[test]
-fn the_time_of_a_view_does_not_grow_with_the_square_of_the_cluster() {
+fn view_time_is_not_quadratic_in_cluster_size() {
     let clusters = [50, 200].map(|nodes| cluster_of(nodes, 80));
     for view in ["placement", "pdb"] {
         let [small, large] =
@@ -82,7 +82,7 @@ fn a_large_drain_is_not_simulated_again_for_each_workload() {
 }
 
 #[test]
-fn a_plan_does_not_look_at_the_whole_namespace_for_each_moved_pod() {
+fn plan_does_not_scan_the_namespace_for_each_moved_pod() {
     let cluster = singles(Singles { nodes: 250, on_each: 32, pending: 0, cordoned: 0 });
     let each = cpu_seconds(preflight(0, &["--each"], &cluster), 1);
     let ratio = cpu_seconds(tool(&["drain-plan"], &cluster), 1) / each;
@@ -90,14 +90,14 @@ fn a_plan_does_not_look_at_the_whole_namespace_for_each_moved_pod() {
 }
 
 #[test]
-fn many_pending_pods_do_not_hold_up_a_plan() {
+fn many_pending_pods_do_not_slow_down_a_plan() {
     let plan = |cluster, exit_code| cpu_seconds(tool(&["drain-plan"], &cluster), exit_code);
     let ratio = plan(singles(Singles::CROWDED), 3) / plan(cluster_of(100, 80), 1);
     assert!(ratio < 15.0, "7 crowded nodes take {ratio:.1} times as long as 100 ordinary ones");
 }
 
 #[test]
-fn names_do_not_wait_for_the_ways_out() {
+fn name_output_skips_the_search_for_a_fix() {
     let cluster = cluster_of(10, 80);
     let [names, all] =
         ["-oname", "-ojson"].map(|format| cpu_seconds(preflight(4, &[format], &cluster), 1));
@@ -120,7 +120,7 @@ fn the_time_to_lint_values_grows_linearly() {
 }
 
 #[test]
-fn the_clusters_of_tried_changes_are_not_kept() {
+fn search_for_a_fix_does_not_retain_cluster_copies() {
     let cluster = cluster_of(600, 80);
     let memory = |mut tool: Command| {
         tool.stdout(Stdio::null()).spawn().unwrap().wait4().unwrap().rusage.maxrss as f64
@@ -131,7 +131,7 @@ fn the_clusters_of_tried_changes_are_not_kept() {
 
 /// The cluster has more findings than the search can try fixes for.
 #[test]
-fn each_note_keeps_its_own_fix() {
+fn each_finding_has_a_fix_for_its_own_workload() {
     let document = document(tool(&["placement", "-A"], &cluster_of(50, 80)));
     let notes = document["findings"].as_array().unwrap();
     assert!(notes.len() > 100);
@@ -151,7 +151,7 @@ fn the_plan_for_a_large_drain_keeps_every_deployment_up() {
 }
 
 #[test]
-fn more_replicas_leave_room_for_the_evicted_pods() {
+fn suggested_scale_ups_leave_room_for_evicted_pods() {
     let cluster = written(Busy { nodes: 20, full: 95, seed: 5 });
     let document = document(preflight(2, &[], &cluster));
     let losses = document["losses"].as_array().unwrap().iter();

@@ -251,7 +251,7 @@ fn problem(full: &str, kind: Kind, fault: Fault, found: &Outcome) -> Option<Stri
 }
 
 #[test]
-fn no_fault_makes_an_answer_milder() {
+fn list_faults_never_improve_the_verdict() {
     let two_replicas = documents(include_str!("../../examples/two-kueue-replicas.yaml"));
     let unguarded: Vec<Value> = two_replicas
         .iter()
@@ -318,7 +318,7 @@ fn no_fault_makes_an_answer_milder() {
 }
 
 #[test]
-fn a_hundred_thousand_objects_change_nothing() {
+fn many_unrelated_objects_do_not_change_the_verdict() {
     let objects = documents(include_str!("../../examples/two-kueue-replicas.yaml"));
     let server = ApiServer::start(objects.clone(), |_| Reply::Asked);
     let full = run(&server, &["drain-preflight", "cp-1"]).verdict().to_owned();
@@ -357,7 +357,7 @@ fn a_hundred_thousand_objects_change_nothing() {
 }
 
 #[test]
-fn what_is_asked_for_is_what_explain_rbac_prints() {
+fn explain_rbac_matches_the_listed_resources() {
     let objects = documents(EVERYTHING);
     let server = ApiServer::start(objects, |_| Reply::Asked);
     run(&server, &["drain-preflight", "n1"]);

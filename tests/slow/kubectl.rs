@@ -130,7 +130,7 @@ fn serve(answer: impl Fn(&str) -> Option<Vec<u8>> + Send + 'static) -> String {
 // Completion
 
 #[test]
-fn kubectl_completes() {
+fn kubectl_completes_commands_flags_and_names() {
     let home = Home::new();
     home.link_both();
     let again = home.kubectl(&["gpustack-ha", "completion", "install"]);
@@ -176,7 +176,7 @@ fn kubectl_completes() {
 }
 
 #[test]
-fn a_server_that_does_not_answer_delays_nobody() {
+fn completion_times_out_on_an_unresponsive_server() {
     let home = Home::new();
     home.link_both();
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
@@ -216,7 +216,7 @@ fn bash_completes_the_binary() {
 // k9s
 
 #[test]
-fn each_key_of_k9s_asks_its_cluster_and_fills_the_pager() {
+fn each_k9s_plugin_queries_its_cluster_and_pages_the_output() {
     let home = Home::new();
     home.link_both();
     let pager = home.file("bin/less");

@@ -38,7 +38,7 @@ fn run_failing(script: &str, pattern: &str) -> (bool, String) {
 }
 
 #[test]
-fn a_script_stops_and_puts_back_if_a_node_before_the_last_does_not_drain() {
+fn script_stops_and_reverts_if_an_earlier_node_fails_to_drain() {
     let asked = ["cp-1", "cp-2", "--one-by-one", "-o", "sh", "--complete", "-f"];
     let script = out(&preflight(&[&asked[..], &["examples/two-kueue-replicas.yaml"]].concat()));
     let (succeeds, said) = run_failing(&script, "'drain cp-1'*");
@@ -50,7 +50,7 @@ fn a_script_stops_and_puts_back_if_a_node_before_the_last_does_not_drain() {
 }
 
 #[test]
-fn a_script_names_what_it_assumes_and_keeps_a_cordon_that_was_there() {
+fn script_lists_its_assumptions_and_keeps_an_existing_cordon() {
     let asked = ["cp-1", "--with", "kubectl cordon cp-1", "-o", "sh", "--complete", "-f"];
     let script = out(&preflight(&[&asked[..], &["examples/two-kueue-replicas.yaml"]].concat()));
     assert!(script.contains("\n# Assumed, and not done here: kubectl cordon cp-1\n"), "{script}");
@@ -59,7 +59,7 @@ fn a_script_names_what_it_assumes_and_keeps_a_cordon_that_was_there() {
 }
 
 #[test]
-fn nodes_that_are_drained_in_turn_are_not_uncordoned_again() {
+fn one_by_one_uncordons_each_node_only_once() {
     let file = "examples/high-availability.yaml";
     let page = out(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file]));
     let pause = page.find("Work on cp-1, then press Enter").expect("a pause");

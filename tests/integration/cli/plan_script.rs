@@ -79,7 +79,7 @@ fn got(plan: &[&str]) -> Script {
 }
 
 #[test]
-fn the_script_of_a_plan_keeps_every_word_whole() {
+fn script_preserves_arguments_with_spaces() {
     let plan = ["cp-1", "cp-2", "--pod-selector", "app notin (a, b)", "--context", "my prod"];
     let script = Script::new(&plan, &[("kubectl", KUBECTL), SLEEPLESS]);
     let output = script.run("echo \"work on $NODE\"");
@@ -127,7 +127,7 @@ fn restarting(nodes: &[&str]) -> Script {
 }
 
 #[test]
-fn the_script_of_a_plan_waits_until_a_machine_has_started_anew() {
+fn script_waits_for_the_reboot_before_it_uncordons() {
     let script = restarting(&["cp-1"]);
     let output = script.run("exit 7");
     assert!(
@@ -143,7 +143,7 @@ fn the_script_of_a_plan_waits_until_a_machine_has_started_anew() {
 }
 
 #[test]
-fn the_script_of_a_plan_leaves_out_only_what_it_did_and_waits_for_etcd() {
+fn script_waits_for_etcd_and_skips_only_completed_steps() {
     let script = restarting(&["cp-1", "cp-2"]);
     let first = script.run("echo reboot; touch etcd-is-down");
     let calls = script.read("calls");
@@ -168,7 +168,7 @@ fn the_script_of_a_plan_leaves_out_only_what_it_did_and_waits_for_etcd() {
 }
 
 #[test]
-fn the_next_plan_of_a_folder_is_carried_out_too() {
+fn new_plan_ignores_the_progress_of_an_earlier_plan() {
     let (first, second) = (got(&["a"]), got(&["a"]));
     fs::write(first.at("uid"), "1-a").unwrap();
     assert!(first.run("true").status.success());
@@ -181,7 +181,7 @@ fn the_next_plan_of_a_folder_is_carried_out_too() {
 }
 
 #[test]
-fn a_script_from_a_pipe_is_nobodys_answer() {
+fn work_command_cannot_read_a_piped_script_from_stdin() {
     let script = got(&["a"]);
     fs::write(script.at("uid"), "1-a").unwrap();
     let piped = |work: Option<&str>| {
@@ -195,7 +195,7 @@ fn a_script_from_a_pipe_is_nobodys_answer() {
 }
 
 #[test]
-fn the_script_of_a_plan_stays_in_one_cluster() {
+fn script_pins_its_context_and_refuses_another_cluster() {
     let script = got(&["a"]);
     fs::write(script.at("context"), "one").unwrap();
     fs::write(script.at("uid"), "1-a").unwrap();
@@ -215,7 +215,7 @@ fn the_script_of_a_plan_stays_in_one_cluster() {
 }
 
 #[test]
-fn the_script_of_a_plan_fails_where_a_node_is_left_out_or_stays_cordoned() {
+fn script_fails_if_a_node_is_skipped_or_stays_cordoned() {
     let programs = [("kubectl", KUBECTL), SLEEPLESS];
     let output = Script::of(KUEUE, &[], &programs).run("true");
     assert_eq!(output.status.code(), Some(1), "{}", out(&output));
@@ -238,7 +238,7 @@ fn the_script_of_a_plan_fails_where_a_node_is_left_out_or_stays_cordoned() {
 }
 
 #[test]
-fn the_script_of_a_plan_asks_for_the_token_that_it_does_not_hold() {
+fn script_omits_the_token_and_requires_it_from_the_environment() {
     let script = got(&["a", "--token", "t0p"]);
     assert!(!script.read("plan.sh").contains("t0p"));
     let output = script.command(&["plan.sh"]).env("WORK", "true").env_remove("TOKEN").output();
@@ -262,7 +262,7 @@ esac
 "#;
 
 #[test]
-fn the_script_of_a_plan_says_what_it_waits_for() {
+fn script_prints_the_verdict_while_it_retries_the_preflight() {
     let file = Files::new();
     let programs = [("kubectl", UNDECIDED), SLEEPLESS];
     let script = Script::of(&file.write("nodes.yaml", NODES), &["a"], &programs);
