@@ -1,4 +1,5 @@
-//! Validates documents against the schemas in `docs/schema`, which `src/render/schema.rs` generates.
+//! Validates documents against the schemas in `docs/schema`, which `src/render/schema.rs`
+//! generates.
 
 #![allow(clippy::unwrap_used, clippy::panic)]
 

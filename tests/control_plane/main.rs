@@ -246,7 +246,7 @@ fn play(file: &Path, components: &Path) -> Problems {
     let dry_run = std::env::var_os(RESULT).map(|_| reality::dry_run(&cluster, drain));
     let captured = record::capture(&cluster);
     let predicted = (!observe_only()).then(|| preflight::run(&cluster, drain, &captured));
-    // Random states also run with `--dry-run=server`, which must be at least as accurate.
+    // Random states also run with `--dry-run=server`, and that result is compared too.
     let asked = std::env::var_os(RESULT).map(|_| preflight::ask_server(&cluster, drain));
     let viewer = (!observe_only()).then(|| viewer::ask(&cluster, drain));
     let viewed = (!observe_only()).then(|| views::run(&cluster, &captured, &state.expect));
