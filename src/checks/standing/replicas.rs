@@ -203,7 +203,8 @@ pub(super) fn standbys(facts: &Facts<'_>, workload: &Workload<'_>) -> (Remedy, V
             key,
         )
     };
-    let none = remedy("add a node that can run a second replica: none has room for it", None, None);
+    // The fallback does not know why the scale-up failed, so it must not blame capacity.
+    let none = remedy("add a node that can run a second replica, then scale it up", None, None);
     let fewer = three.then(|| run(2));
     (run(if three { 3 } else { 2 }), fewer.into_iter().chain([none]).collect())
 }

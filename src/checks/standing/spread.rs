@@ -412,14 +412,16 @@ pub fn skewed(facts: &Facts<'_>) -> Vec<Finding> {
         let fewest = counts.domains.iter().min_by_key(|(_, pods)| **pods);
         let least = fewest.filter(|(_, pods)| **pods == counts.minimum).map_or_else(
             || format!("{} domains are too few", counts.domains.len()),
-            |(domain, pods)| format!("{pods} on {domain}"),
+            |(domain, pods)| format!("{pods} {}", place(&counts.topology_key, domain)),
         );
         let mut item = at_risk(
             workload,
             Code::SpreadSkewed,
             format!(
-                "{} has {most} replicas on {domain} and {least}, though maxSkew is {}",
-                workload.key.name, counts.max_skew
+                "{} has {most} replicas {} and {least}, though maxSkew is {}",
+                workload.key.name,
+                place(&counts.topology_key, domain),
+                counts.max_skew
             ),
         )
         .shown_by(
@@ -429,7 +431,10 @@ pub fn skewed(facts: &Facts<'_>) -> Vec<Finding> {
                 .map(|(domain, pods)| format!("{} {domain}: {pods}", counts.topology_key))
                 .collect(),
         )
-        .so(format!("the scheduler moves no running pod, and {most} fail with {domain}"));
+        .so(format!(
+            "the scheduler moves no running pod, and the {most} {} fail together",
+            place(&counts.topology_key, domain)
+        ));
         let there: Vec<&Pod> = workload
             .pods
             .iter()
@@ -444,4 +449,12 @@ pub fn skewed(facts: &Facts<'_>) -> Vec<Finding> {
         found.push(item);
     }
     found
+}
+
+/// Names a topology domain with its kind, such as `in zone a`. A node's name needs none.
+fn place(topology_key: &str, domain: &str) -> String {
+    match topology_key.rsplit('/').next().unwrap_or(topology_key) {
+        "hostname" => format!("on {domain}"),
+        kind => format!("in {kind} {domain}"),
+    }
 }
