@@ -243,20 +243,23 @@ pub fn reboot(
     nodes: &[String],
     kubectl: &Kubectl,
 ) -> Reboot {
+    const WHAT: &str = "what the reboot takes from the control plane";
+    let may_belong = || nodes.iter().any(|node| control_plane::may_belong(snapshot, node));
     let mut findings = match found {
-        Ok(plane) => taken(snapshot, plane, nodes),
-        Err(missing) if nodes.iter().any(|node| control_plane::may_belong(snapshot, node)) => {
-            unread(missing, nodes, kubectl)
+        Ok(plane) if plane.servers.is_empty() && plane.voters.is_empty() && may_belong() => {
+            let gap = Gap::undecided(WHAT, "what was read shows no API server");
+            not_assessed(gap, nodes, kubectl)
         }
+        Ok(plane) => taken(snapshot, plane, nodes),
+        Err(missing) if may_belong() => not_assessed(Gap::unread(WHAT, missing), nodes, kubectl),
         Err(_) => Vec::new(),
     };
     sort(&mut findings);
     Reboot { verdict: Verdict::of(&findings), findings }
 }
 
-fn unread(missing: &NotRead, nodes: &[String], kubectl: &Kubectl) -> Vec<Finding> {
-    let gap = Gap::unread("what the reboot takes from the control plane", missing).decisive();
-    let told = Told::of(&BTreeSet::from([gap]), false);
+fn not_assessed(gap: Gap, nodes: &[String], kubectl: &Kubectl) -> Vec<Finding> {
+    let told = Told::of(&BTreeSet::from([gap.decisive()]), false);
     unknowns(&told, &object("Node", "", &nodes[0]), kubectl)
 }
 

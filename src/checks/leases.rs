@@ -13,7 +13,7 @@ use crate::document::leases::{
 use crate::document::placement::ReplicaState;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
-use crate::kubernetes::leases::{self, Holder, HolderForm};
+use crate::kubernetes::leases::{self, Holder};
 
 use super::assessed::{Request, header, no_install, view};
 use super::standing::facts::{Facts, FoundElection, Workload};
@@ -22,8 +22,6 @@ use super::{finding, object};
 
 /// The Lease that the worker uses to lock its own installations. It is not a leader election.
 const INSTALL_LOCK: &str = "applications.worker.gpustack.ai";
-/// Namespace of the kubelets' heartbeat Leases.
-const NODE_LEASES: &str = "kube-node-lease";
 
 /// Reports who holds each Lease and which replicas could take over.
 pub fn assess(
@@ -86,7 +84,7 @@ fn judge(
                 let meta = &lease.metadata;
                 wanted(&meta.namespace)
                     && meta.name != INSTALL_LOCK
-                    && meta.namespace != NODE_LEASES
+                    && !leases::is_heartbeat(lease)
                     && !known.contains(&(meta.namespace.to_string(), meta.name.clone()))
             })
             .map(|lease| row(&facts, lease, None)),
@@ -117,7 +115,7 @@ fn held_from_before(facts: &Facts<'_>) -> Vec<Finding> {
         let told = elections.any(|election| {
             election.rule.lease == meta.name && election.rule.namespace == *meta.namespace
         });
-        !told && meta.name != INSTALL_LOCK && meta.namespace != NODE_LEASES
+        !told && meta.name != INSTALL_LOCK && !leases::is_heartbeat(lease)
     });
     leases
         .filter_map(|lease| {
@@ -153,7 +151,7 @@ fn row<'a>(
     let snapshot = facts.snapshot;
     let found = match election.and_then(|(_, election)| election.holder.clone()) {
         Some(holder) => holder,
-        None => leases::holder(snapshot, lease, HolderForm::Unknown, &|_| false),
+        None => leases::holder_in_any_namespace(snapshot, lease),
     };
     let holder = match &found {
         Holder::Pod(pod) => Some(LeaseHolder {

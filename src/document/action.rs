@@ -40,6 +40,13 @@ pub enum Action {
         key: &'static str,
         value: Option<&'static str>,
     },
+    /// Creates a PDB that allows one eviction at a time.
+    CreateBudget {
+        object: Object,
+        selector: String,
+    },
+    /// Deletes an object that the plan created, if it exists.
+    Delete(Object),
     Wait {
         targets: Targets,
         condition: Condition,
@@ -126,6 +133,10 @@ impl Action {
             Self::Annotate { object, key, value: None } => {
                 object.argv("annotate", &[&format!("{key}-")])
             }
+            Self::CreateBudget { object, selector } => {
+                object.argv("create", &[&format!("--selector={selector}"), "--max-unavailable=1"])
+            }
+            Self::Delete(object) => object.argv("delete", &["--ignore-not-found"]),
             Self::Wait { targets, condition: Condition::ReadyReplicas(replicas) } => {
                 let until = format!("--for=jsonpath={{.status.readyReplicas}}={replicas}");
                 targets.argv(&["wait"], &[&until, WAIT_TIMEOUT])

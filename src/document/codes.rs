@@ -44,6 +44,8 @@ codes! {
     ConversionWebhookUnserved "conversion-webhook-unserved": "A custom resource's conversion \
         webhook has no ready endpoint.";
     ServiceUnserved "service-unserved": "A Service has no ready endpoint.";
+    LocalTrafficDropped "local-traffic-dropped": "A load balancer keeps sending requests to a node \
+        that no longer has a pod for them.";
     HostPortCollision "host-port-collision": "A replacement starts on a node where its host port \
         is in use, and crash-loops.";
     PdbBlocksDrain "pdb-blocks-drain": "A PDB rejects an eviction until you fix it.";
@@ -76,6 +78,8 @@ codes! {
     LeaderWithoutStandby "leader-without-standby": "A leader on the node stops, and no other \
         replica can take over.";
     SingleReplica "single-replica": "A workload has no Ready pod for some time.";
+    QuorumLost "quorum-lost": "A StatefulSet has half of its replicas or fewer Ready, so it may \
+        lose its quorum.";
     UnmanagedPod "unmanaged-pod": "A pod has no controller, so it may not be recreated.";
     OrphanedPod "orphaned-pod": "A pod's controller no longer exists, so nothing recreates it.";
     LocalData "local-data": "Data that a pod keeps on its node is lost to its replacement.";

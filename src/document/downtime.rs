@@ -7,7 +7,7 @@ use serde::{Serialize, Serializer};
 
 use crate::document::drained_by::{DrainedBy, THE_NODE};
 use crate::document::harm::{Harm, HarmClass};
-use crate::document::preflight::{Span, WorkloadLoss};
+use crate::document::preflight::{Span, WorkloadLoss, name_with_role};
 use crate::document::seconds::Seconds;
 use crate::document::words::{NAMED, agreeing, counted, some_in_words};
 
@@ -149,8 +149,11 @@ impl Downtime {
         };
         Self {
             length,
-            what: format!("{} {} ({})", loss.kind.to_lowercase(), loss.name, loss.namespace),
-            name: loss.name.clone(),
+            what: name_with_role(
+                &format!("{} {} ({})", loss.kind.to_lowercase(), loss.name, loss.namespace),
+                loss.role.as_deref(),
+            ),
+            name: loss.title(),
             fate: if loss.always_down { Fate::NoReadyPod } else { Fate::MayHaveNoReadyPod },
             until,
             harm: loss.harm(),

@@ -353,6 +353,13 @@ pub struct WorkloadLoss {
     pub namespace: String,
     /// Name of the workload.
     pub name: String,
+    /// Role of the counted pods, such as `decode`. Absent unless the workload has pods of several
+    /// roles, each of which has its own entry.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub role: Option<String>,
+    /// Present if a StatefulSet of three or more replicas drops to half of them or fewer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub quorum_loss: Option<Certainty>,
     /// Number of Ready pods before the drain.
     pub before: i64,
     /// Desired number of pods.
@@ -484,7 +491,17 @@ pub struct DrainPreflight {
     pub other_drainers: Vec<OtherDrainer>,
 }
 
+/// Names a workload, or one of its roles, for use in a sentence.
+pub fn name_with_role(name: &str, role: Option<&str>) -> String {
+    role.map_or_else(|| name.to_owned(), |role| format!("role {role} of {name}"))
+}
+
 impl WorkloadLoss {
+    /// Returns the name for use in a sentence, with the role if there is one.
+    pub fn title(&self) -> String {
+        name_with_role(&self.name, self.role.as_deref())
+    }
+
     /// Whether it has no Ready pod at some moment, in some outcome.
     pub fn is_down(&self) -> bool {
         self.lowest == 0 || self.after.least == 0
@@ -536,8 +553,8 @@ impl WorkloadLoss {
     pub fn add(all: &mut Vec<Self>, more: Vec<Self>) {
         for loss in more {
             let same = |known: &&mut Self| {
-                (&known.kind, &known.namespace, &known.name)
-                    == (&loss.kind, &loss.namespace, &loss.name)
+                (&known.kind, &known.namespace, &known.name, &known.role)
+                    == (&loss.kind, &loss.namespace, &loss.name, &loss.role)
             };
             match all.iter_mut().find(same) {
                 Some(known) => {
@@ -550,6 +567,7 @@ impl WorkloadLoss {
                     };
                     known.impact.loses_data |= loss.impact.loses_data;
                     known.lowest = known.lowest.min(loss.lowest);
+                    known.quorum_loss = known.quorum_loss.max(loss.quorum_loss);
                     known.gated |= loss.gated;
                     known.always_down &= loss.always_down;
                     known.after = known.after.or(loss.after);

@@ -10,6 +10,9 @@ pub const KUEUE_FINALIZER: &str = "kueue.x-k8s.io/managed";
 pub const QUEUE_NAME: &str = "kueue.x-k8s.io/queue-name";
 /// The label that Kueue sets on the pods that it admits.
 const MANAGED: &str = "kueue.x-k8s.io/managed";
+/// The annotation of the master of an elastic expert-parallel deployment, whose pods are all one
+/// serving instance (gpustack/gpustack-operator: `docs/modules/model-deployment/elastic-ep.md`).
+const ELASTIC_MASTER: &str = "worker.gpustack.ai/elastic-boot-width";
 
 /// A GPUStack custom resource kind that owns pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -181,27 +184,22 @@ fn replica(name: &str) -> Option<&str> {
     (numbered(member) && numbered(index)).then_some(replica)
 }
 
-/// Returns the other pods of the pod's replica. Losing one member terminates them all.
+/// Returns the other pods of the pod's replica. Losing one member stops the whole replica.
 ///
 /// # Errors
 /// The namespace's pods were not read.
 pub fn members<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Result<Vec<&'a Pod>, NotRead> {
-    let owned = |pod: &Pod| {
-        pod.metadata
-            .controller()
-            .filter(|owner| TenantOwner::of(owner) == Some(TenantOwner::ModelDeployment))
-            .cloned()
-    };
-    let (Some(owner), Some(prefix)) = (owned(pod), replica(&pod.metadata.name)) else {
-        return Ok(Vec::new());
-    };
+    let is_model = |owner: &&_| TenantOwner::of(owner) == Some(TenantOwner::ModelDeployment);
+    let Some(owner) = pod.metadata.controller().filter(is_model) else { return Ok(Vec::new()) };
     let pods = snapshot.pods.in_namespace(&pod.metadata.namespace)?;
-    let other = |candidate: &&Pod| {
-        candidate.metadata.name != pod.metadata.name
-            && replica(&candidate.metadata.name) == Some(prefix)
-            && owned(candidate).as_ref() == Some(&owner)
-    };
-    Ok(pods.iter().filter(other).collect())
+    let mut pods = Vec::from_iter(pods.iter().filter(|it| it.metadata.controller() == Some(owner)));
+    let elastic = pods.iter().any(|pod| pod.metadata.annotations.contains_key(ELASTIC_MASTER));
+    let prefix = replica(&pod.metadata.name);
+    pods.retain(|other| {
+        other.metadata.name != pod.metadata.name
+            && (elastic || prefix.is_some() && replica(&other.metadata.name) == prefix)
+    });
+    Ok(pods)
 }
 
 /// Approximates the template of the pod's replacement after admission, using the old pod's labels

@@ -100,12 +100,12 @@ impl<'a> ControlPlane<'a> {
     }
 }
 
+const CONTROL_PLANE_ROLE: &str = "node-role.kubernetes.io/control-plane";
+const MASTER_ROLE: &str = "node-role.kubernetes.io/master";
+const MICROK8S_ROLE: &str = "node.kubernetes.io/microk8s-controlplane";
+
 /// Labels that installers put on control plane nodes.
-const ROLE_LABELS: [&str; 3] = [
-    "node-role.kubernetes.io/control-plane",
-    "node-role.kubernetes.io/master",
-    "node-role.kubernetes.io/etcd",
-];
+const ROLE_LABELS: [&str; 3] = [CONTROL_PLANE_ROLE, MASTER_ROLE, "node-role.kubernetes.io/etcd"];
 
 fn has_role_label(node: &Node) -> bool {
     ROLE_LABELS.iter().any(|role| node.metadata.labels.contains_key(*role))
@@ -158,7 +158,8 @@ fn is_static(meta: &Meta) -> bool {
 }
 
 /// Finds the API servers from the endpoints of the `kubernetes` Service, in which each server
-/// renews its own entry (`pkg/controlplane/reconcilers/lease.go`). Falls back to their pods.
+/// renews its own entry (`pkg/controlplane/reconcilers/lease.go`). Falls back to their pods,
+/// and then to the labels of nodes.
 fn find_api_servers<'a>(snapshot: &'a Snapshot, pods: &Pods<'a>) -> Vec<Server<'a>> {
     let slices = snapshot.endpoint_slices.seen_in("default").iter();
     let ours = slices.filter(|slice| {
@@ -179,14 +180,32 @@ fn find_api_servers<'a>(snapshot: &'a Snapshot, pods: &Pods<'a>) -> Vec<Server<'
         return addresses.into_iter().map(server).collect();
     }
     let found = pods.iter().filter(|pod| is_component(pod, "kube-apiserver"));
-    let nodes = found.filter_map(|pod| snapshot.nodes.find("", pod.node()?));
+    let mut nodes = Vec::from_iter(found.filter_map(|pod| snapshot.nodes.find("", pod.node()?)));
+    if nodes.is_empty() {
+        nodes.extend(snapshot.nodes.seen().iter().filter(|node| embeds_api_server(node)));
+    }
     nodes
+        .into_iter()
         .map(|node| Server {
             address: String::new(),
             node: Some(node),
             up: api_server_is_up(node, pods),
         })
         .collect()
+}
+
+/// Returns whether the node runs an API server that has no pod, as the servers of k3s and the
+/// controllers of k0s and MicroK8s do. A k3s server that runs only etcd has neither role label.
+fn embeds_api_server(node: &Node) -> bool {
+    let labels = &node.metadata.labels;
+    let has_role = [CONTROL_PLANE_ROLE, MASTER_ROLE].iter().any(|role| labels.contains_key(*role));
+    has_role && (runs_k3s(node) || node.status.node_info.kubelet_version.contains("+k0s"))
+        || labels.contains_key(MICROK8S_ROLE)
+}
+
+fn runs_k3s(node: &Node) -> bool {
+    node.metadata.labels.text("node.kubernetes.io/instance-type") == Some("k3s")
+        || node.status.node_info.kubelet_version.contains("+k3s")
 }
 
 /// Returns whether the node is reachable and its API server pod, if it has one, is Ready.
@@ -246,10 +265,7 @@ fn find_store_and_voters<'a>(
     if k0s(snapshot) && servers.iter().any(|server| server.node.is_some()) {
         return members_of_k0s(snapshot);
     }
-    if nodes
-        .iter()
-        .any(|node| node.metadata.labels.contains_key("node.kubernetes.io/microk8s-controlplane"))
-    {
+    if nodes.iter().any(|node| node.metadata.labels.contains_key(MICROK8S_ROLE)) {
         return Ok((
             Store::Unknown("MicroK8s does not show which nodes vote in its dqlite"),
             Vec::new(),
@@ -267,12 +283,7 @@ fn find_store_and_voters<'a>(
             Store::Unknown("what was read shows no API server")
         }
         servers if servers.iter().all(|server| server.node.is_none()) => Store::Provider,
-        _ if nodes.iter().any(|node| {
-            node.metadata.labels.text("node.kubernetes.io/instance-type") == Some("k3s")
-        }) =>
-        {
-            Store::Other("SQLite or a database")
-        }
+        _ if nodes.iter().any(runs_k3s) => Store::Other("SQLite or a database"),
         _ => Store::Unknown("no pod, label or argument shows where etcd runs"),
     };
     Ok((store, Vec::new()))

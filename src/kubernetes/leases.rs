@@ -11,6 +11,9 @@ use crate::cluster::objects::{Lease, Node, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::workloads::WorkloadKey;
 
+/// The text that cert-manager's controller appends to its hostname.
+const CERT_MANAGER_SUFFIX: &str = "-external-cert-manager-controller";
+
 /// The format of a Lease's `holderIdentity`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HolderForm {
@@ -98,6 +101,35 @@ pub fn holder<'a>(
             }
         },
     }
+}
+
+/// Like [`holder`] for an identity of unknown format, but falls back to the pods of other
+/// namespaces. cert-manager, for example, keeps its Leases in `kube-system`.
+pub fn holder_in_any_namespace<'a>(snapshot: &'a Snapshot, lease: &Lease) -> Holder<'a> {
+    let found = holder(snapshot, lease, HolderForm::Unknown, &|_| false);
+    // A namesake elsewhere must not hide that the holder in the Lease's own namespace is gone.
+    if !matches!(found, Holder::Unmatched(_)) || former_holder(snapshot, lease).is_some() {
+        return found;
+    }
+    let identity = lease.spec.holder_identity.as_str();
+    let name = before_uuid(identity).or(identity.strip_suffix(CERT_MANAGER_SUFFIX));
+    let name = name.unwrap_or(identity);
+    let pods = snapshot.pods.seen().iter();
+    let mut pods = pods.filter(|pod| host_name(&pod.metadata.name) == name && !pod.finished());
+    match (pods.next(), pods.next()) {
+        (Some(pod), None) => Holder::Pod(pod),
+        _ => found,
+    }
+}
+
+/// Returns whether the Lease only shows that its node or API server is alive, and elects nothing
+/// (`pkg/controlplane/apiserver/server.go`, IdentityLeaseComponentLabelKey).
+pub fn is_heartbeat(lease: &Lease) -> bool {
+    let labels = &lease.metadata.labels;
+    lease.metadata.namespace == "kube-node-lease"
+        || labels.contains_key("apiserver.kubernetes.io/identity")
+        // Kubernetes 1.26 used this label instead.
+        || labels.text("k8s.io/component") == Some("kube-apiserver")
 }
 
 /// Returns the workload whose pod held the Lease, if that pod is gone but the workload still runs.

@@ -4,12 +4,14 @@
 //! A pod with a readiness gate is Ready only after a controller sets the gate's condition
 //! (`pkg/kubelet/status/generate.go`, GeneratePodReadyCondition).
 
-use crate::cluster::objects::{Deployment, Pod, PodSpec};
+use crate::cluster::objects::{Deployment, Pod, PodSpec, ReadinessGate};
 use crate::cluster::snapshot::Snapshot;
 
 /// Prefixes of known gate conditions, each with the Deployment that sets it
-/// (`kubernetes-sigs/aws-load-balancer-controller`, TargetHealthPodConditionTypePrefix).
-const GATE_CONTROLLERS: [(&str, &str); 2] = [
+/// (`kubernetes-sigs/aws-load-balancer-controller`, TargetHealthPodConditionTypePrefix;
+/// `openkruise/kruise`, KruisePodReadyConditionType).
+const GATE_CONTROLLERS: [(&str, &str); 3] = [
+    ("KruisePodReady", "kruise-controller-manager"),
     ("target-health.elbv2.k8s.aws", "aws-load-balancer-controller"),
     ("target-health.alb.ingress.k8s.aws", "aws-load-balancer-controller"),
 ];
@@ -31,21 +33,26 @@ pub struct NeverReady {
 /// existing pods Ready.
 pub fn gate_without_setter(snapshot: &Snapshot, spec: &PodSpec) -> Option<NeverReady> {
     spec.readiness_gates.iter().find_map(|gate| {
-        let condition = &gate.condition_type;
-        let (_, name) =
-            GATE_CONTROLLERS.iter().find(|(prefix, _)| condition.starts_with(prefix))?;
-        let is_gate_controller = |deployment: &&Deployment| {
-            deployment.metadata.name == *name
-                || deployment.metadata.labels.text(NAME_LABEL) == Some(name)
-        };
-        let mut setters = snapshot.deployments.seen().iter().filter(is_gate_controller).peekable();
-        let first = &setters.peek()?.metadata;
-        setters.all(is_down).then(|| NeverReady {
+        let setters = setters(snapshot, gate);
+        let first = &setters.first()?.metadata;
+        setters.iter().copied().all(is_down).then(|| NeverReady {
             reason: format!("its readiness gate needs {}, which has no Ready pod", first.name),
             broken: first.name.clone(),
             namespace: first.namespace.to_string(),
         })
     })
+}
+
+/// Returns the Deployments that are known to set a gate's condition.
+pub fn setters<'a>(snapshot: &'a Snapshot, gate: &ReadinessGate) -> Vec<&'a Deployment> {
+    let mut known = GATE_CONTROLLERS.iter();
+    let Some((_, name)) = known.find(|(prefix, _)| gate.condition_type.starts_with(prefix)) else {
+        return Vec::new();
+    };
+    let deployments = snapshot.deployments.seen().iter();
+    deployments
+        .filter(|it| it.metadata.name == *name || it.metadata.labels.text(NAME_LABEL) == Some(name))
+        .collect()
 }
 
 /// Returns why a new pod cannot start, if another pod of its template is in
@@ -68,7 +75,8 @@ pub fn unconfigurable<'p>(mut of_template: impl Iterator<Item = &'p Pod>) -> Opt
     })
 }
 
-fn is_down(deployment: &Deployment) -> bool {
+/// Returns whether a Deployment is known to have no Ready pod.
+pub fn is_down(deployment: &Deployment) -> bool {
     let status = &deployment.status;
     deployment.spec.replicas == Some(0) || status.replicas > 0 && status.ready_replicas == 0
 }

@@ -356,7 +356,7 @@ fn with_budgets(snapshot: &Snapshot, changes: &[Change]) -> Result<Option<Snapsh
     let namespaces: BTreeSet<&str> = changes
         .iter()
         .filter_map(|change| match change {
-            Change::Scale(workload, _) | Change::Restart(workload) => {
+            Change::Scale(workload, _) | Change::Restart(workload) | Change::Pace(workload) => {
                 Some(workload.namespace.as_str())
             }
             _ => change.budget().map(|(namespace, _)| namespace.as_str()),
@@ -386,6 +386,12 @@ fn with_budgets(snapshot: &Snapshot, changes: &[Change]) -> Result<Option<Snapsh
             change_budget(&mut changed, change);
         }
         budgets.push(if changed == counted { counted } else { recounted(snapshot, changed) });
+    }
+    for change in changes {
+        if let Change::Pace(workload) = change {
+            let new = super::quorum::budget(snapshot, workload);
+            budgets.extend(new.map(|budget| recounted(snapshot, budget)));
+        }
     }
     let mut snapshot = snapshot.clone();
     snapshot.objects.budgets.exchange(budgets);

@@ -28,6 +28,8 @@ pub enum Change {
     Restart(WorkloadKey),
     /// Adds this many replicas to a workload.
     Scale(WorkloadKey, i64),
+    /// Creates a PDB with which the drain evicts one pod of a StatefulSet at a time.
+    Pace(WorkloadKey),
     /// Lets a PDB allow the eviction of pods that are not Ready.
     EvictUnready(Name),
     /// Loosens a PDB so that it allows this many evictions.
@@ -61,7 +63,7 @@ impl Change {
         match self {
             Self::Flag(_) | Self::LeaveModels | Self::NoTimeout => 1,
             Self::Restart(_) => 2,
-            Self::EvictUnready(_) => 3,
+            Self::EvictUnready(_) | Self::Pace(_) => 3,
             Self::Scale(_, more) => 4 + many(more),
             Self::Last(_) => 5,
             Self::OneByOne => 7,

@@ -206,6 +206,11 @@ impl Builder<'_> {
     fn budgets(&self, changes: &[Change]) -> Actions {
         let mut actions = Actions::default();
         for change in changes {
+            if let Change::Pace(workload) = change
+                && let Some((create, delete)) = super::quorum::actions(self.snapshot, workload)
+            {
+                actions.push(create, delete);
+            }
             let Some(budget) = change.budget() else { continue };
             let Some(old) = self.snapshot.budgets.find(&budget.0, &budget.1) else { continue };
             let (new, back) = self.budget_patches(change, budget, old);

@@ -100,6 +100,9 @@ fn before_the_drain(change: &Change, nodes: &[String]) -> Option<String> {
             let pods = usize::try_from(*pods).unwrap_or(1);
             format!("let PDB {budget} allow {}", counted(pods, "eviction"))
         }
+        Change::Pace(workload) => {
+            format!("add a PDB that evicts one pod of {} at a time", workload.name)
+        }
         Change::Deselect((_, budget)) => format!("switch off PDB {budget}"),
         Change::Suspend((_, job)) => format!("suspend Job {job} (its pods start over)"),
         _ => return None,

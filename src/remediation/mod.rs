@@ -5,8 +5,8 @@
 //! - `search` chooses among the changes that `change` defines. It evaluates each candidate by
 //!   running `checks::drain` on the modified cluster that `altered` builds.
 //! - `replicas`, `restart`, `tolerations` and `last` each simulate one kind of change. `admitted`
-//!   checks that the API server would accept it, and `quorum` reports the risk of loosening a
-//!   StatefulSet's PDB.
+//!   checks that the API server would accept it, and `quorum` keeps a StatefulSet's majority with
+//!   a PDB.
 //! - `commands` builds the commands to run before the drain and after the maintenance, `in_words`
 //!   summarizes them, and `lasting` suggests Helm values that make the fix permanent.
 //! - `step` searches for the restarts and extra replicas of one step of `drain-plan`.

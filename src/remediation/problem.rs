@@ -37,6 +37,8 @@ pub enum Problem {
     Model,
     /// A workload has no Ready pod for the given duration.
     Down(WorkloadKey, Length),
+    /// A StatefulSet loses its majority.
+    Quorum(WorkloadKey),
     /// Pods of a Deployment may be rescheduled onto the drained node.
     Returns(WorkloadKey),
 }
@@ -133,11 +135,23 @@ pub fn of(document: &DrainPreflight, snapshot: &Snapshot, request: &Request) -> 
             }
             let (kind, namespace, name) =
                 (loss.kind.clone(), loss.namespace.clone(), loss.name.clone());
-            problems.list.push(Problem::Down(WorkloadKey { kind, namespace, name }, down.length));
+            // No change adds a pod to one role of a workload.
+            if loss.role.is_none() {
+                let workload = WorkloadKey { kind, namespace, name };
+                problems.list.push(Problem::Down(workload, down.length));
+            }
             problems.downtime.push(down);
         }
     }
     problems.downtime.extend(left_terminating(&left));
+    let quorums = document.losses.iter().filter_map(|it| super::quorum::downtime(request.by, it));
+    problems.downtime.extend(quorums);
+    for finding in document.findings.iter().filter(|it| it.code == Code::QuorumLost && it.counts())
+    {
+        let ObjectRef { kind, namespace, name } = finding.object.clone();
+        let namespace = namespace.unwrap_or_default();
+        problems.list.push(Problem::Quorum(WorkloadKey { kind, namespace, name }));
+    }
     problems.downtime.extend(document.preempted.iter().cloned());
     let deployments = returning(document).filter(|object| object.kind == "Deployment");
     for ObjectRef { kind, namespace, name } in deployments.cloned() {

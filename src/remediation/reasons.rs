@@ -44,6 +44,7 @@ fn reason(search: &Search<'_>, judged: &Judged, problem: &Problem) -> Option<Hin
         Problem::Stays { budgets, .. } => {
             budgets.iter().find_map(|budget| about(judged, budget))?.message.clone()
         }
+        Problem::Quorum(workload) => about(judged, &workload.name)?.message.clone(),
         Problem::Returns(_) => return None,
     };
     Some(why.into())

@@ -196,7 +196,7 @@ fn what_else(doc: &DrainPreflight, way: Option<&Way>, first: &str) -> Option<Pro
         .filter(|finding| finding.code != Code::LocalData)
         .flat_map(|finding| losses::of_first_line(doc, finding))
         .collect::<Vec<_>>();
-    let told = |name: &str| told.iter().any(|loss| loss.name == name);
+    let told = |name: &str| told.iter().any(|loss| loss.title() == name);
     let of_service = lead.is_some_and(|lead| lead.object.kind == "Service");
     let down = doc.losses.iter().filter(|loss| loss.is_down()).map(Downtime::of);
     let mut down = way.map_or_else(|| down.collect(), |way| way.downtime.clone());

@@ -126,7 +126,7 @@ fn names(losses: &[&WorkloadLoss]) -> String {
             _ => String::new(),
         };
         let perhaps = loss.after.most >= loss.before && loss.after.least < loss.before;
-        let (key, name) = ((perhaps, loss.namespace.as_str()), format!("{}{left}", loss.name));
+        let (key, name) = ((perhaps, loss.namespace.as_str()), format!("{}{left}", loss.title()));
         // Only neighbors share a namespace, which keeps the order by harm.
         match groups.last_mut().filter(|(last, _)| *last == key) {
             Some((_, names)) => names.push(name),
@@ -167,7 +167,7 @@ pub fn cost(doc: &DrainPreflight, worst: &Finding) -> Option<String> {
         return Some(words::sentences(&downtime::clauses([&Downtime::of(loss)])));
     }
     let all = of_first_line(doc, worst);
-    let names = Vec::from_iter(all.iter().map(|loss| loss.name.clone()));
+    let names = Vec::from_iter(all.iter().map(|loss| loss.title()));
     let names = some_in_words(&names, words::NAMED);
     let recreated =
         |loss: &&WorkloadLoss| matches!(&*loss.kind, "Deployment" | "StatefulSet" | "ReplicaSet");

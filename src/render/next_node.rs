@@ -40,7 +40,7 @@ pub fn line(doc: &DrainPreflight) -> Option<Prose> {
 fn whole_again(doc: &DrainPreflight) -> Option<String> {
     let loss =
         doc.losses.iter().find(|loss| loss.after_uncordon.most < loss.before.min(loss.wanted))?;
-    Some(format!("{} is {}/{} Ready", loss.name, loss.before.min(loss.wanted), loss.wanted))
+    Some(format!("{} is {}/{} Ready", loss.title(), loss.before.min(loss.wanted), loss.wanted))
 }
 
 /// Returns the condition that must hold before the next node is drained.
@@ -52,7 +52,7 @@ fn condition(doc: &DrainPreflight) -> Option<String> {
         .map(|loss| {
             format!(
                 "{} is {}/{} Ready",
-                loss.name,
+                loss.title(),
                 loss.after_uncordon.most.min(loss.wanted),
                 loss.wanted
             )

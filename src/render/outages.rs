@@ -21,7 +21,10 @@ pub fn blocks(doc: &DrainPreflight, rows: usize) -> Vec<Block> {
     for loss in shown {
         let counts = doc.findings.iter().any(|finding| finding.counts() && loss.is(finding));
         let cells = vec![
-            Cell::new(format!("{}/{}", loss.namespace, loss.name)),
+            Cell::new(match &loss.role {
+                Some(role) => format!("{}/{} ({role})", loss.namespace, loss.name),
+                None => format!("{}/{}", loss.namespace, loss.name),
+            }),
             Cell::new(down_for(loss)).tinted(counts.then_some(Tint::Risk)),
             Cell::new(avoidable(doc, loss)),
         ];

@@ -242,7 +242,8 @@ impl<'p, 'a, 'b> Play<'p, 'a, 'b> {
         let candidate = &self.model.candidates[index];
         let mut budgets = candidate.budgets.iter().map(|budget| &self.model.budgets[*budget]);
         budgets.any(|budget| budget.operator_unblocks)
-            || candidate.removal.moved_by.is_some_and(|(_, webhook)| webhook.retried())
+            // An operator that has seen the eviction moves the pod, even if a PDB rejected it.
+            || candidate.removal.moved_by.is_some()
             || candidate.removal.denied.is_some_and(Denied::retried) && !state.operators_deny
     }
 

@@ -12,7 +12,7 @@ cases:
   one that is not Ready and stays:
     {ask: [n5], verdict: unsafe, outcome: finishes, exit: 1, document: {/evictions/0/replacement/outcome: not-created}}
   one that finds its place meanwhile:
-    {ask: [n7], verdict: safe, outcome: finishes, exit: 0, document: {/evictions/0/replacement/outcome: lands}}
+    {ask: [n7], verdict: at-risk, outcome: finishes, exit: 1, findings: [quorum-lost], document: {/evictions/0/replacement/outcome: lands}}
   not for one of another set:
     {ask: [n8], verdict: unsafe, outcome: finishes, exit: 1, document: {/evictions/0/replacement/outcome: not-created}}
 ---

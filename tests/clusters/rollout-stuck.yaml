@@ -9,7 +9,7 @@ cases:
     exit: 1
     findings: [replacement-pending: at-risk]
     document:
-      /findings/0/remedy/command: kubectl rollout undo statefulset/store -n db && kubectl delete pod store-2 -n db
+      /findings/1/remedy/command: kubectl rollout undo statefulset/store -n db && kubectl delete pod store-2 -n db
 ---
 apiVersion: apps/v1
 kind: StatefulSet

@@ -101,6 +101,11 @@ impl Recreation {
         matches!(self, Self::SameName | Self::AfterSwitchover | Self::NewName | Self::WholeGroup)
     }
 
+    /// Returns whether the operator always creates a replacement, though perhaps on the same node.
+    pub const fn is_certain(self) -> bool {
+        self.elsewhere() || matches!(self, Self::SameNode | Self::AfterUncordon)
+    }
+
     /// Returns a verb phrase that describes the behavior, to follow the operator's name.
     pub(super) const fn told(self) -> &'static str {
         match self {
@@ -142,6 +147,8 @@ pub struct Pods {
     /// Labels that identify the pods if their owners are absent or were not read. Empty if only
     /// owners identify them.
     pub labels: Labels,
+    /// The start of the name of the pods' namespace, for pods whose labels are too common.
+    pub namespace_prefix: &'static str,
     /// Additional labels that distinguish these pods from the operator's other pods.
     pub role: Labels,
     /// The label that holds the name of the resource or release.
@@ -166,6 +173,8 @@ pub struct Pods {
     /// Whether in-progress work may be lost for good, even though the pod is replaced and its peers
     /// keep running.
     pub loses_work: bool,
+    /// Whether losing one pod stops a job that also runs on its peers.
+    pub stops_job: bool,
     /// How to scale the pods up.
     pub replicas: Replicas,
     /// Remedies, best first.
@@ -178,6 +187,7 @@ impl Pods {
         maker: Maker::Resource,
         resources: &[],
         labels: &[],
+        namespace_prefix: "",
         role: &[],
         named: "",
         written: None,
@@ -189,6 +199,7 @@ impl Pods {
         loss: "it runs with one pod less until this one is back",
         alone: "it is down until its only pod is back",
         loses_work: false,
+        stops_job: false,
         replicas: Replicas::Fixed,
         advice: &[],
     };

@@ -45,8 +45,8 @@ pub(super) const STRIMZI: Operator = Operator {
     webhook: Some(EvictionWebhook {
         name: "strimzi-drain-cleaner.strimzi.io",
         pods: &[
-            &[("strimzi.io/kind", "Kafka"), ("strimzi.io/name", "*-kafka")],
-            &[("strimzi.io/kind", "Kafka"), ("strimzi.io/name", "*-zookeeper")],
+            &[("strimzi.io/cluster", ""), ("strimzi.io/name", "*-kafka")],
+            &[("strimzi.io/cluster", ""), ("strimzi.io/name", "*-zookeeper")],
         ],
         status: 500,
         unless: "the drain cleaner is older than 1.1, or set to STRIMZI_DENY_EVICTION=false",

@@ -3,6 +3,7 @@
 use crate::cluster::listing::Object;
 use crate::cluster::objects::{Meta, OwnerReference};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::workloads;
 
 /// Maximum length of an owner chain. Guards against ownership cycles in input files.
 const MOST: usize = 8;
@@ -59,12 +60,7 @@ pub fn custom(owner: &OwnerReference) -> bool {
 /// Returns whether the owner is a built-in controller that replaces lost pods, or the node of a
 /// static pod.
 pub fn replaces(owner: &OwnerReference) -> bool {
-    matches!(
-        (owner.group(), owner.kind.as_str()),
-        ("apps", "ReplicaSet" | "StatefulSet" | "DaemonSet")
-            | ("batch", "Job")
-            | ("", "ReplicationController" | "Node")
-    )
+    workloads::is_built_in(owner) || (owner.group(), owner.kind.as_str()) == ("", "Node")
 }
 
 #[cfg(test)]

@@ -302,6 +302,7 @@ pub(super) const GUARD: Operator = Operator {
     pods: &[Pods {
         maker: Maker::Nobody,
         labels: &[("app", "guard")],
+        namespace_prefix: "openshift-",
         recreation: Recreation::AfterUncordon,
         ..Pods::OWNED.losing("nothing runs in it: it stands for a static pod in a PDB")
     }],

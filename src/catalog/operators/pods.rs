@@ -30,7 +30,9 @@ pub fn of_pod<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Option<OperatorInfo<'
     let entries = OPERATORS
         .iter()
         .flat_map(|operator| operator.pods.iter().map(move |pods| (*operator, pods)));
-    let known = entries.into_iter().find(|(_, pods)| pods.fit(&above, labels));
+    let known = entries.into_iter().find(|(_, pods)| {
+        pod.metadata.namespace.starts_with(pods.namespace_prefix) && pods.fit(&above, labels)
+    });
     let labelled = known.and_then(|(_, pods)| labels.text(pods.named)).unwrap_or_default();
     let owning_resource =
         owning_resource(&above, known.map(|(_, pods)| pods), labelled, &pod.metadata.namespace);
@@ -130,6 +132,11 @@ impl<'a> OperatorInfo<'a> {
         self.known.is_some_and(|(_, pods)| pods.loses_work)
     }
 
+    /// Returns whether evicting the pod stops a job that also runs on its peers.
+    pub fn stops_job(&self) -> bool {
+        self.known.is_some_and(|(_, pods)| pods.stops_job)
+    }
+
     /// Returns what must happen before a replacement becomes Ready, if it does not become Ready on
     /// its own.
     pub fn ready_once(&self) -> Option<&'static str> {
@@ -171,6 +178,11 @@ impl<'a> OperatorInfo<'a> {
     pub fn alone(&self) -> Option<bool> {
         let others = self.others().ok()?;
         Some(others.iter().all(|other| self.same_group(other)))
+    }
+
+    /// Returns whether the operator restarts all pods of a group when it loses one.
+    pub fn restarts_whole_group(&self) -> bool {
+        self.known.is_some_and(|(_, pods)| pods.recreation == Recreation::WholeGroup)
     }
 
     /// Returns the other pods of its group that are lost with it, including those on other nodes.

@@ -168,6 +168,7 @@ pub(super) const FLINK: Operator = Operator {
             resources: &[FLINK_DEPLOYMENT],
             labels: &[("type", "flink-native-kubernetes")],
             recreation: Recreation::NewName,
+            stops_job: true,
             ..Pods::OWNED.losing("the job starts again from its last checkpoint")
         },
         Pods {

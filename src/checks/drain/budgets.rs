@@ -212,7 +212,11 @@ fn why_not_refilled(context: &Context<'_>, end: &State<'_>, index: BudgetId) -> 
                     ),
                 })
             }
-            Progress::Placed { .. } => {}
+            Progress::Placed { .. } => {
+                why.extend(end.awaited_gate_setter(&trace.model, replacement).map(|setter| {
+                    format!("the readiness gate of {key} needs {}, which is down", setter.name)
+                }));
+            }
         }
     }
     let unready = unready(entry);

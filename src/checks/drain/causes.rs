@@ -44,6 +44,7 @@ pub(super) fn applying(
         .map(|outcomes| returning(context, index, entry, outcomes)),
         ending(trace, index, |_, replacement| replacement.progress == Progress::Gated)
             .map(|outcomes| gated(context, index, entry, outcomes)),
+        without_gate_setter(context, index, entry),
         without_standby(context, index, entry, leaders),
         without_ready_pod(context, index, entry),
         by_untried_template(context, index, &entry.key),
@@ -164,6 +165,35 @@ fn gated(
     }
 }
 
+/// Detects replacements that run but stay unready, because the drain also removes the controller
+/// that sets their readiness gate.
+fn without_gate_setter(
+    context: &Context<'_>,
+    index: WorkloadId,
+    entry: &Workload<'_>,
+) -> Option<Applies> {
+    let (trace, model) = (context.trace, &context.trace.model);
+    let outcomes = ending(trace, index, |end, it| end.awaited_gate_setter(model, it).is_some())?;
+    let setter = trace.final_states.iter().find_map(|end| {
+        end.replacements_of(index).find_map(|(_, it)| end.awaited_gate_setter(model, it))
+    })?;
+    let name = &setter.name;
+    Some(Applies {
+        code: Code::ReplicaNeverReady,
+        outcomes,
+        own: Severity::Info,
+        message: left_as(
+            trace,
+            index,
+            entry,
+            outcomes,
+            &format!("is not Ready while {name} is down"),
+        ),
+        evidence: vec![format!("its readiness gate needs {name}, which the drain evicts too")],
+        remedy: Remedy::new(format!("get a replica of {name} Ready on another node first")),
+    })
+}
+
 /// Detects Leases held by the workload that no other replica can take over.
 fn without_standby(
     context: &Context<'_>,
@@ -219,8 +249,8 @@ fn without_ready_pod(
         outcomes: if always { Outcomes::Always } else { Outcomes::Sometimes },
         own: Severity::Info,
         message: match left_ready(trace, index).most {
-            0 => format!("the drain evicts all Ready pods of {}", entry.key.name),
-            _ => format!("{} {has} no Ready pod until its replacement is Ready", entry.key.name),
+            0 => format!("the drain evicts all Ready pods of {}", entry.name()),
+            _ => format!("{} {has} no Ready pod until its replacement is Ready", entry.name()),
         },
         evidence: std::iter::once(why_none_left(trace, index).to_owned())
             .chain(
@@ -243,6 +273,8 @@ fn why_none_left(trace: &Trace<'_>, workload: WorkloadId) -> &'static str {
     let members = &trace.model.workloads[workload].members;
     if members.iter().any(|member| trace.model.candidates[*member].victim) {
         "pods of a higher priority preempt its Ready pods"
+    } else if trace.model.workloads[workload].groups.iter().any(|it| it.ready_staying > 0) {
+        "its pods on other nodes serve only together with the evicted ones"
     } else if trace.model.nodes.len() == 1 {
         "all of its Ready pods are on the drained node"
     } else {

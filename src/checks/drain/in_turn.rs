@@ -263,6 +263,8 @@ mod tests {
     #[test]
     fn waits_for_no_replica_that_does_not_come_back() {
         let loss = |name: &str, ready| WorkloadLoss {
+            role: None,
+            quorum_loss: None,
             kind: "StatefulSet".to_owned(),
             namespace: "app".to_owned(),
             name: name.to_owned(),

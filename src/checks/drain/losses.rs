@@ -46,13 +46,16 @@ pub fn workloads(context: &Context<'_>) -> Vec<WorkloadLoss> {
         let wanted = entry.wanted.unwrap_or(entry.ready_before);
         // A workload that is already short of replicas may lose its quorum with the next one.
         let few = entry.ready_before < wanted && 2 * lowest <= wanted;
-        if lowest > 0 && after.least >= entry.ready_before && !few {
+        let quorum_loss = super::quorum::loss(trace, index);
+        if lowest > 0 && after.least >= entry.ready_before && !few && quorum_loss.is_none() {
             continue;
         }
         let mut loss = WorkloadLoss {
             kind: entry.key.kind.clone(),
             namespace: entry.key.namespace.clone(),
             name: entry.key.name.clone(),
+            role: entry.role.map(str::to_owned),
+            quorum_loss,
             before: entry.ready_before,
             wanted,
             lowest,

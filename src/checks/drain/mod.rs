@@ -24,6 +24,8 @@ mod issue;
 mod jobs;
 mod judged;
 pub mod leaders;
+mod local_data;
+mod local_traffic;
 pub mod losses;
 pub mod models;
 mod more_replicas;
@@ -34,12 +36,14 @@ mod outages;
 pub mod pods;
 pub mod preemption;
 pub mod preflight;
+pub mod quorum;
 mod remaining;
 mod replacements;
 mod rows;
 pub mod sequence;
 pub mod serving;
 mod unanswered;
+mod unmutated;
 mod unschedulable;
 pub mod volumes;
 mod worker_label;
@@ -90,6 +94,9 @@ const CHECKS: &[&[Check]] = &[
     held::CHECKS,
     awaited::CHECKS,
     pods::CHECKS,
+    local_data::CHECKS,
+    local_traffic::CHECKS,
+    quorum::CHECKS,
     jobs::CHECKS,
     serving::CHECKS,
     judged::CHECKS,

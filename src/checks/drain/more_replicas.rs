@@ -87,7 +87,7 @@ pub(super) fn one_more(context: &Context<'_>, entry: &Workload<'_>) -> Remedy {
                 acceptable",
         );
     }
-    if !scalable(key) {
+    if !scalable(key) || entry.role.is_some() {
         return Remedy::none("drain when a short outage is acceptable");
     }
     let replicas = entry.wanted.unwrap_or(1) + 1;

@@ -179,7 +179,7 @@ pub fn needs_no_controller(context: &Context<'_>, turn: usize) -> Option<String>
     let mut operators = BTreeSet::new();
     for candidate in refused {
         let info = operators::of_pod(context.snapshot, candidate.pod)
-            .filter(|info| info.recreation().elsewhere())
+            .filter(|info| info.recreation().is_certain())
             .filter(|_| candidate.filtered == Filtered::Refuse(Refusal::Unmanaged))?;
         operators.insert(info.operator()?.to_owned());
     }
@@ -194,24 +194,29 @@ fn lost_work(context: &Context<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut found = Vec::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
+        // The outage of one role does not say that the work of the others is lost.
         let down = |workload: WorkloadId| {
-            trace.final_states.iter().any(|end| end.workload_lows[workload].possible == 0)
+            trace.model.workloads[workload].role.is_none()
+                && trace.final_states.iter().any(|end| end.workload_lows[workload].possible == 0)
         };
         if !candidate.pod.ready() || !context.leaves(index) || candidate.workload.is_none_or(down) {
             continue;
         }
-        let Some(info) =
-            operators::of_pod(context.snapshot, candidate.pod).filter(OperatorInfo::loses_work)
-        else {
+        let Some(info) = operators::of_pod(context.snapshot, candidate.pod) else { continue };
+        let meta = &candidate.pod.metadata;
+        let message = if info.loses_work() {
+            format!("{} may have work under way, which nothing starts again", meta.name)
+        } else if info.stops_job() {
+            format!("a job that runs on {} stops until the pod is replaced", meta.name)
+        } else {
             continue;
         };
-        let meta = &candidate.pod.metadata;
         let item = finding(
             Code::JobInterrupted,
             Severity::AtRisk,
             Certainty::Possible,
             object("Pod", &meta.namespace, &meta.name),
-            format!("{} may have work under way, which nothing starts again", meta.name),
+            message,
         )
         .on(trace.model.node_of(candidate))
         .shown_by(vec![info.does()])

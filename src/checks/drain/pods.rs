@@ -1,10 +1,7 @@
-//! Checks on individual pods: those that nothing recreates, and what is lost with them.
+//! Checks on individual pods: those that nothing recreates, or that are slow to stop.
 
-use std::collections::BTreeMap;
-
-use crate::catalog::data_directories::{EmptyDirs, empty_dirs};
 use crate::catalog::operators::{self, OperatorInfo, Recreation};
-use crate::checks::{finding, graded, listed, object};
+use crate::checks::{finding, graded, object};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
 use crate::document::outcome::DrainOutcome;
@@ -17,7 +14,7 @@ use crate::simulation::state::PodFate;
 
 use super::{Check, Context};
 
-pub(super) const CHECKS: &[Check] = &[late, unmanaged, local_data, marked, daemon_sets];
+pub(super) const CHECKS: &[Check] = &[late, unmanaged, marked, daemon_sets];
 
 pub(super) fn pod_ref(candidate: &Candidate<'_>) -> ObjectRef {
     object("Pod", &candidate.pod.metadata.namespace, &candidate.pod.metadata.name)
@@ -61,6 +58,8 @@ fn unmanaged_pod(
     let info =
         operators::of_pod(context.snapshot, candidate.pod).filter(|_| code == Code::UnmanagedPod);
     Some(match info {
+        // The pod belongs to its node, like that of a DaemonSet, and returns with it.
+        Some(info) if info.recreation() == Recreation::AfterUncordon => return None,
         Some(info) => left_to_operator(context, item, &pod_name(candidate), &info),
         None if super::models::made_by_gpustack(candidate) => {
             left_to_gpustack(context, item, candidate)
@@ -139,72 +138,6 @@ fn left_to_gpustack(context: &Context<'_>, item: Finding, candidate: &Candidate<
     .shown_by(vec![evidence])
     .so("it is down until GPUStack starts it on another node")
     .fix(super::models::leave_alone(context, node))
-}
-
-/// Reports `local-data` for deleted emptyDir volumes, with one finding per workload or bare pod.
-fn local_data(context: &Context<'_>) -> Vec<Finding> {
-    let trace = context.trace;
-    let mut groups: BTreeMap<ObjectRef, Vec<&Candidate<'_>>> = BTreeMap::new();
-    for (index, candidate) in trace.model.candidates.with_ids() {
-        let volumes = candidate.pod.spec.volumes.iter().any(|volume| volume.empty_dir.is_some());
-        // GPUStack's model pods use an emptyDir for shared memory.
-        let model = models::of(candidate.pod).is_some();
-        if volumes && context.leaves(index) && !candidate.pod.finished() && !model {
-            let key = match candidate.workload {
-                Some(workload) => {
-                    let key = &trace.model.workloads[workload].key;
-                    object(&key.kind, &key.namespace, &key.name)
-                }
-                None => pod_ref(candidate),
-            };
-            groups.entry(key).or_default().push(candidate);
-        }
-    }
-    groups
-        .into_iter()
-        .map(|(key, candidates)| {
-            let pods: Vec<String> =
-                candidates.iter().map(|candidate| candidate.pod.metadata.name.clone()).collect();
-            let volumes: Vec<String> = candidates[0]
-                .pod
-                .spec
-                .volumes
-                .iter()
-                .filter(|volume| volume.empty_dir.is_some())
-                .map(|volume| volume.name.clone())
-                .collect();
-            if let EmptyDirs::Data { volume, path } = empty_dirs(&candidates[0].pod.spec) {
-                let message = format!("the data of {} in {path} is deleted", listed(&pods));
-                return finding(
-                    Code::LocalData,
-                    Severity::AtRisk,
-                    Certainty::Certain,
-                    key,
-                    message,
-                )
-                .on(trace.model.node_of(candidates[0]))
-                .fact(format!("volume {volume} is an emptyDir"))
-                .so("its replacement starts with an empty data directory")
-                .fix(Remedy::none(format!(
-                    "back up {path} if you need the data, or move it to a PersistentVolumeClaim"
-                )));
-            }
-            finding(
-                Code::LocalData,
-                Severity::Info,
-                Certainty::Certain,
-                key,
-                format!("the emptyDir data of {} is deleted", listed(&pods)),
-            )
-            .on(trace.model.node_of(candidates[0]))
-            .shown_by(vec![format!("volumes: {}", volumes.join(", "))])
-            .so("the data is deleted with the pod")
-            .fix(Remedy::new(
-                "nothing, unless you need the data: --delete-emptydir-data=false makes \
-                    kubectl refuse instead",
-            ))
-        })
-        .collect()
 }
 
 /// Reports `autoscaler-mark-ignored` for evicted pods that opted out of autoscaler disruption.

@@ -15,7 +15,8 @@ pub fn left<'a>(
 ) -> i64 {
     let back =
         end.replacements_of(workload).filter(|(_, replacement)| trace.lands(end, replacement));
-    untouched(trace, end, workload, ready_only) + count(back.count())
+    let idle = end.ready_in_broken_groups(&trace.model, workload, false);
+    (untouched(trace, end, workload, ready_only) + count(back.count()) - idle).max(0)
 }
 
 /// Counts the workload's pods that the drain does not evict.
@@ -42,6 +43,11 @@ pub(super) fn left_ready(trace: &Trace<'_>, workload: WorkloadId) -> Span {
     Span::of(trace.final_states.iter().map(|end| left(trace, end, workload, true)))
 }
 
+/// Returns whether every run has a moment in which the workload has no Ready pod.
+fn always_down(trace: &Trace<'_>, workload: WorkloadId) -> bool {
+    trace.final_states.iter().all(|end| end.workload_lows[workload].certain == 0)
+}
+
 /// Formats a clause that says how many pods the workload has left. Returns `None` for a Job, or if
 /// no replica is lost.
 fn short_of(
@@ -50,7 +56,7 @@ fn short_of(
     entry: &Workload<'_>,
     outcomes: Outcomes,
 ) -> Option<String> {
-    let name = &entry.key.name;
+    let name = entry.name();
     let Span { least, most } = left_ready(trace, index);
     let certain = outcomes == Outcomes::Always && least == most;
     let word = |is: &'static str, may: &'static str| if certain { is } else { may };
@@ -58,6 +64,11 @@ fn short_of(
         return None;
     }
     let before = entry.ready_before;
+    // The full outage comes first, even if fewer replicas last longer.
+    let name = match least > 0 && always_down(trace, index) {
+        true => format!("{name} has no Ready pod until a replacement is Ready. Then it"),
+        false => name,
+    };
     Some(match least {
         0 => format!("{name} {} no Ready pod", word("has", "may have")),
         // The workload was already short of replicas before the drain.
@@ -76,18 +87,18 @@ pub(super) fn left_with(
     outcomes: Outcomes,
     until: &str,
 ) -> String {
-    let always_down = trace.final_states.iter().all(|end| end.workload_lows[index].certain == 0);
     match short_of(trace, index, entry, outcomes) {
         // The outage is certain, but its length is not.
         Some(_)
-            if always_down && matches!(left_ready(trace, index), Span { least: 0, most: 1.. }) =>
+            if always_down(trace, index)
+                && matches!(left_ready(trace, index), Span { least: 0, most: 1.. }) =>
         {
-            format!("{} has no Ready pod until it is replaced, at worst {until}", entry.key.name)
+            format!("{} has no Ready pod until it is replaced, at worst {until}", entry.name())
         }
         Some(short) => format!("{short} {until}"),
         None => {
             let stays = if outcomes == Outcomes::Always { "stays" } else { "may stay" };
-            format!("a replacement of {} {stays} Pending {until}", entry.key.name)
+            format!("a replacement of {} {stays} Pending {until}", entry.name())
         }
     }
 }

@@ -6,19 +6,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::{count, finding, first_request, graded, listed, object};
-use crate::cluster::objects::{PodSpec, Webhook};
+use crate::cluster::objects::Webhook;
 use crate::document::codes::Code;
 use crate::document::drained_by::THE_NODE;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::preflight::{ServedKind, UnservedRow, Until};
 use crate::document::words::opening;
 use crate::gpustack::install::{is_kueue_or_worker_service, is_worker_configuration};
-use crate::kubernetes::admission::{self, Called, Operation, Request};
+use crate::kubernetes::admission;
 use crate::simulation::ids::{BackendId, CandidateId, WebhookId};
 use crate::simulation::state::{PodFate, Progress, State};
 use crate::simulation::trace::{FinalState, Outcomes, Trace};
 
-use super::{Check, Context, scalable};
+use super::{Check, Context, scalable, unmutated};
 
 pub(super) const CHECKS: &[Check] =
     &[webhooks, blocked_evictions, denied_evictions, api_services, conversions, services];
@@ -308,13 +308,17 @@ fn unserved_webhooks(
     let webhook = |hook: &WebhookId| trace.model.hooks[*hook].configured.webhook;
     let (closed, open): (Vec<WebhookId>, Vec<WebhookId>) =
         hooks.iter().partition(|hook| admission::fails_closed(webhook(hook)));
-    let without = created_without(context, &open).filter(|_| closed.is_empty());
-    let (severity, certainty) = match (closed.is_empty(), &without) {
-        (false, _) => severity(loss, may_not_pause(context, backend, hooks, &closed)),
-        (true, Some(_)) => (Severity::AtRisk, Certainty::Possible),
-        (true, None) => (Severity::Info, severity(loss, false).1),
+    let without = unmutated::consequence(context, backend, &open);
+    let own = match closed.is_empty() {
+        false => severity(loss, may_not_pause(context, backend, hooks, &closed)),
+        true => (Severity::Info, severity(loss, false).1),
     };
+    // The change that pods miss is only the main news if rejected requests are no worse.
+    let without = without.filter(|_| own.0 == Severity::Info);
+    let (severity, certainty) =
+        if without.is_some() { (Severity::AtRisk, Certainty::Possible) } else { own };
     let consequence = match (closed.is_empty(), without) {
+        (_, Some(without)) => without,
         (false, _) => {
             let called: Vec<&Webhook> = closed.iter().map(webhook).collect();
             let affected = admission::affected_requests(context.snapshot, &called);
@@ -323,7 +327,6 @@ fn unserved_webhooks(
                 first_request(&affected)
             )
         }
-        (true, Some(without)) => without,
         (true, None) => "failurePolicy is Ignore: requests wait for the timeout, then skip this \
             webhook"
             .to_owned(),
@@ -408,34 +411,6 @@ fn first_node(context: &Context<'_>, backend: BackendId) -> Option<String> {
     let model = &context.trace.model;
     let first = model.backends[backend].candidates.first()?;
     Some(model.node_of(&model.candidates[*first]).to_owned())
-}
-
-/// Describes an injected container that a replacement may permanently lack, because a fail-open
-/// webhook is down when the pod is created.
-fn created_without(context: &Context<'_>, open: &[WebhookId]) -> Option<String> {
-    let model = &context.trace.model;
-    model.candidates.iter().filter(|candidate| model.leaves(candidate)).find_map(|candidate| {
-        let (pod, template) = (candidate.pod, candidate.owner.template()?);
-        let own = containers(&template.spec);
-        let injected = containers(&pod.spec).into_iter().find(|name| !own.contains(name))?;
-        let labels = &template.metadata.labels;
-        let request = Request::pod(Operation::Create, "", &pod.metadata.namespace, labels);
-        let mut mutating =
-            open.iter().map(|hook| &model.hooks[*hook].configured).filter(|hook| hook.mutating);
-        let called = |webhook| admission::called(context.snapshot, webhook, &request);
-        mutating.any(|hook| !matches!(called(hook.webhook), Called::No)).then(|| {
-            format!(
-                "failurePolicy is Ignore: the replacement of {} may be created without container \
-                    {injected}, and stays so until it is deleted",
-                pod.metadata.name
-            )
-        })
-    })
-}
-
-fn containers(spec: &PodSpec) -> Vec<String> {
-    let all = spec.init_containers.iter().chain(&spec.containers);
-    all.map(|container| container.name.clone()).collect()
 }
 
 /// Reports webhooks that must admit evictions but are, or become, unavailable.

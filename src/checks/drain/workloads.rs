@@ -8,6 +8,7 @@
 use crate::checks::{finding, graded, object};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::preflight::name_with_role;
 use crate::gpustack::components::{ComponentId, Loss};
 use crate::gpustack::{models, serving};
 use crate::kubernetes::workloads::Owner;
@@ -170,7 +171,16 @@ fn losses(context: &Context<'_>) -> Vec<Finding> {
     let leaders = leaders::leaders(context);
     let of_them = OneOfThem::new(context);
     let workloads = context.trace.model.workloads.with_ids();
-    workloads.flat_map(|(index, entry)| lost(context, index, entry, &leaders, &of_them)).collect()
+    let mut found: Vec<Finding> = Vec::new();
+    for item in workloads.flat_map(|(id, entry)| lost(context, id, entry, &leaders, &of_them)) {
+        // The roles of one owner share an object, which gets one finding per code.
+        match found.iter_mut().find(|it| it.code == item.code && it.object == item.object) {
+            Some(known) if known.severity >= item.severity => known.evidence.push(item.message),
+            Some(known) => *known = item.fact(known.message.clone()),
+            None => found.push(item),
+        }
+    }
+    found
 }
 
 /// Builds the findings for one workload.
@@ -309,8 +319,8 @@ fn last_of_a_custom_resource(
         Certainty::Certain,
         object(&key.kind, &key.namespace, &key.name),
         format!(
-            "{} {} loses its last Ready pod. Its controller may not recreate it",
-            key.kind, key.name
+            "{} loses its last Ready pod. Its controller may not recreate it",
+            name_with_role(&format!("{} {}", key.kind, key.name), entry.role)
         ),
     )
     .shown_by(vec![

@@ -52,6 +52,7 @@ const ANNOTATIONS: &[&str] = &[
     "volume.beta.kubernetes.io/storage-class",
     "volume.kubernetes.io/selected-node",
     "weave.works/kured-reboot-in-progress",
+    "worker.gpustack.ai/elastic-boot-width",
 ];
 
 fn annotations<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Shared<StringMap>, D::Error> {

@@ -21,6 +21,8 @@ slim! {
         /// Selects the backing pods. If empty, the endpoints are managed externally.
         selector: StringMap,
         ports: Vec<ServicePort>,
+        /// `Local` if a node forwards external traffic only to its own pods.
+        external_traffic_policy: String,
         /// Whether pods that are not ready are published too.
         publish_not_ready_addresses: bool,
     }

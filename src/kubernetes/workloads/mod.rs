@@ -87,6 +87,16 @@ pub fn same_template(one: &Pod, other: &Pod) -> bool {
         && stateful_set::revision(one) == stateful_set::revision(other)
 }
 
+/// Returns whether a reference names one of the controllers that [`owner`] resolves.
+pub fn is_built_in(owner: &OwnerReference) -> bool {
+    matches!(
+        (owner.group(), owner.kind.as_str()),
+        ("apps", "ReplicaSet" | "StatefulSet" | "DaemonSet")
+            | ("batch", "Job")
+            | ("", "ReplicationController")
+    )
+}
+
 /// Resolves the controller of a pod.
 pub fn owner<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Owner<'a> {
     let Some(reference) = pod.metadata.controller() else {

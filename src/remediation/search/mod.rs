@@ -207,7 +207,7 @@ impl<'a> Search<'a> {
             Problem::Down(workload, _) => {
                 goal == Goal::NothingDown && !self.large && !self.tolerated.contains(workload)
             }
-            Problem::Returns(_) => goal == Goal::NothingDown,
+            Problem::Returns(_) | Problem::Quorum(_) => goal == Goal::NothingDown,
             _ => true,
         }
     }
@@ -228,7 +228,10 @@ impl<'a> Search<'a> {
             }
             let next = with(changes, option);
             let Some(judged) = self.judge_as_now(&next) else { continue };
-            if judged.problems.list.contains(problem) {
+            // A drain that hangs keeps every quorum, but is no solution.
+            let hangs =
+                matches!(problem, Problem::Quorum(_)) && judged.problems.open > now.problems.open;
+            if hangs || judged.problems.list.contains(problem) {
                 continue;
             }
             let score = score(&next, &judged.problems, goal);
@@ -268,6 +271,9 @@ impl<'a> Search<'a> {
             Problem::Returns(workload) => {
                 let tolerates = tolerations::without_cordon(&self.clusters.before, workload);
                 return Vec::from_iter(tolerates.map(|_| Change::KeepOff(workload.clone())));
+            }
+            Problem::Quorum(workload) => {
+                Vec::from_iter(quorum::pace(self.clusters.base, &now.document, workload))
             }
             Problem::Down(workload, _) => {
                 let scale = [1, 2].map(|more| Change::Scale(workload.clone(), more));
@@ -461,8 +467,6 @@ impl<'a> Search<'a> {
             false => preflight::judge(&before, self.found, &request, wanted).0,
         };
         let mut problems = problem::of(&document, before.snapshot(), &request);
-
-        problems.downtime.extend(quorum::at_risk(&document, self.clusters.base, &request, changes));
         let first_drain = first.map(|(more, command)| {
             problems.add(more);
             command

@@ -17,6 +17,7 @@ mod evicted;
 mod owners;
 mod pod_templates;
 mod refusals;
+mod roles;
 mod serving;
 
 pub(super) use budgets::counted;
@@ -91,6 +92,8 @@ pub struct Controller<'a> {
     pub becomes_ready: bool,
     /// Why a replacement will not become Ready even though existing pods are.
     pub never_ready: Option<NeverReady>,
+    /// The controllers that have to run for a replacement to pass its readiness gates.
+    pub gate_setters: Vec<GateSetter>,
     /// Whether the next pod uses a template that no pod has run yet.
     pub untried: bool,
     /// Host ports that a replacement binds.
@@ -138,6 +141,10 @@ impl Controller<'_> {
 pub struct Workload<'a> {
     /// The workload's kind, namespace and name.
     pub key: WorkloadKey,
+    /// The role of these pods, if their owner also has pods of other roles.
+    pub role: Option<&'a str>,
+    /// The sets of pods that stop serving together.
+    pub groups: Vec<PodGroup>,
     /// The desired number of pods, if known.
     pub wanted: Option<i64>,
     /// The active pods that the drain does not remove.
@@ -152,6 +159,28 @@ pub struct Workload<'a> {
     pub counted: bool,
     /// The candidates that belong to the workload.
     pub members: Vec<CandidateId>,
+}
+
+impl Workload<'_> {
+    /// Returns the name for use in a sentence, with the role if there is one.
+    pub fn name(&self) -> String {
+        crate::document::preflight::name_with_role(&self.key.name, self.role)
+    }
+}
+
+/// Pods of one workload that serve only while all of them run, such as the shards of a model.
+#[derive(Clone, Debug)]
+pub struct PodGroup {
+    pub candidates: Vec<CandidateId>,
+    /// The number of Ready pods that the drain does not remove.
+    pub ready_staying: i64,
+}
+
+/// The controller that sets a readiness gate, where the drain may remove all of its pods.
+#[derive(Clone, Debug)]
+pub struct GateSetter {
+    pub name: String,
+    pub pods: ComponentPods,
 }
 
 /// A PDB that selects at least one pod to be evicted.

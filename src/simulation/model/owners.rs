@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::catalog::operators;
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::{Pod, PodSpec, StringMap};
+use crate::cluster::objects::{Deployment, Pod, PodSpec, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Scope;
 use crate::document::gap::{Class, Gap};
@@ -20,7 +20,10 @@ use super::super::before::Member;
 use super::super::ids::{CandidateId, ControllerId, WaitingId, WorkloadId};
 use super::owners::readiness::NeverReady;
 use super::pod_templates::PodTemplates;
-use super::{Candidate, Controller, Evicted, Gaps, List, Start, Waiting, Workload};
+use super::{
+    Candidate, ComponentPods, Controller, Evicted, Gaps, GateSetter, List, PodGroup, Start,
+    Waiting, Workload, count, roles,
+};
 
 /// The workload kind of a GPUStack model pod, which has no controller and is its own workload.
 pub const POD: &str = "Pod";
@@ -43,15 +46,28 @@ impl<'p, 'a> Owners<'p, 'a> {
         let mut owners = Self { evicted, controllers, workloads, waiting, owned, gaps };
         owners.gather_controllers(pod_templates);
         owners.gather_workloads();
+        for id in owners.workloads.ids() {
+            owners.workloads[id].groups = owners.groups(&owners.workloads[id]);
+        }
+        for id in owners.controllers.ids() {
+            owners.controllers[id].gate_setters = owners.gate_setters(&owners.controllers[id]);
+        }
         owners
     }
 
     /// Adds a candidate's workload. Its remaining pods are counted later.
-    fn add_workload(&mut self, index: CandidateId, key: WorkloadKey) -> WorkloadId {
+    fn add_workload(
+        &mut self,
+        index: CandidateId,
+        key: WorkloadKey,
+        role: Option<&'a str>,
+    ) -> WorkloadId {
         let candidate = &self.evicted.candidates[index];
         let alone = key.kind == POD;
         let workload = Workload {
             key,
+            role,
+            groups: Vec::new(),
             wanted: candidate.owner.workload_wanted(),
             staying: Vec::new(),
             ready_staying: 0,
@@ -99,8 +115,10 @@ impl<'p, 'a> Owners<'p, 'a> {
             {
                 continue;
             }
-            let workload = self.workloads.find(|workload| workload.key == key);
-            let workload = workload.unwrap_or_else(|| self.add_workload(index, key));
+            let role = self.distinct_role(&key, pod);
+            let workload =
+                self.workloads.find(|workload| workload.key == key && workload.role == role);
+            let workload = workload.unwrap_or_else(|| self.add_workload(index, key, role));
             // A DaemonSet's pod is tied to its node, so each is modelled separately.
             let alone = matches!(self.evicted.candidates[index].owner, Owner::DaemonSet(_));
             let namespace = pod.metadata.namespace.to_string();
@@ -122,6 +140,73 @@ impl<'p, 'a> Owners<'p, 'a> {
             self.workloads[workload].members.push(index);
             self.record_owner_gap(index);
         }
+    }
+
+    /// Returns the pod's role, unless all pods of its owner have the same one.
+    fn distinct_role(&self, key: &WorkloadKey, pod: &'a Pod) -> Option<&'a str> {
+        let (role, before) = (roles::role(pod)?, &self.evicted.before);
+        let made = before.of_workload(key);
+        let mut pods = made.iter().flat_map(|made| &made.pods);
+        let differs = pods.any(|it| roles::role(before.pod(it.index)) != Some(role));
+        (differs || key.kind == "Deployment").then_some(role)
+    }
+
+    /// Returns whether a pod of the workload's owner has the workload's role.
+    fn has_role(&self, workload: &Workload<'a>, pod: &Pod) -> bool {
+        let first = workload.members.first().map(|id| self.evicted.candidates[*id].pod);
+        first.is_none_or(|first| roles::role(first) == roles::role(pod))
+    }
+
+    /// Finds the sets of the workload's pods that stop serving when one of them is removed.
+    fn groups(&self, workload: &Workload<'a>) -> Vec<PodGroup> {
+        let pod = |id: &CandidateId| self.evicted.candidates[*id].pod;
+        let mut groups: Vec<PodGroup> = Vec::new();
+        for member in &workload.members {
+            if groups.iter().any(|group| group.candidates.contains(member)) {
+                continue;
+            }
+            let others = roles::lost_with(self.evicted.snapshot, pod(member));
+            if others.is_empty() {
+                continue;
+            }
+            let in_group = |pod: &Pod| others.iter().any(|other| other.key() == pod.key());
+            let candidates =
+                workload.members.iter().filter(|id| *id == member || in_group(pod(id)));
+            let staying = workload.staying.iter().filter(|pod| {
+                pod.ready() && self.evicted.before.node_answers(pod) && in_group(pod)
+            });
+            groups.push(PodGroup {
+                candidates: candidates.copied().collect(),
+                ready_staying: count(staying.count()),
+            });
+        }
+        groups
+    }
+
+    /// Finds the controllers that set the readiness gates of a controller's pods, and that the
+    /// drain affects.
+    fn gate_setters(&self, controller: &Controller<'a>) -> Vec<GateSetter> {
+        let gates = controller.template.iter().flat_map(|it| it.spec.readiness_gates.iter());
+        let setters = gates.map(|gate| readiness::setters(self.evicted.snapshot, gate));
+        setters.filter_map(|setters| self.gate_setter(&setters, controller.workload)).collect()
+    }
+
+    fn gate_setter(&self, deployments: &[&Deployment], gated: WorkloadId) -> Option<GateSetter> {
+        let mut pods = ComponentPods::default();
+        for deployment in deployments {
+            let key = WorkloadKey::of(deployment);
+            let Some(id) = self.workloads.find(|it| it.key == key && it.role.is_none()) else {
+                pods.others += usize::from(!readiness::is_down(deployment));
+                continue;
+            };
+            let workload = &self.workloads[id];
+            pods.others += usize::from(workload.ready_staying > 0 || id == gated);
+            pods.unsure |= !workload.counted;
+            pods.candidates.extend(&workload.members);
+            pods.controllers.extend(self.controllers.ids_where(|it| it.workload == id));
+        }
+        let name = deployments.first()?.metadata.name.clone();
+        (pods.others == 0 && !pods.candidates.is_empty()).then_some(GateSetter { name, pods })
     }
 
     /// Returns the kind and name of the object that recreates a pod, and its workload. This is the
@@ -254,6 +339,7 @@ impl<'p, 'a> Owners<'p, 'a> {
                     .or_else(|| self.sibling_config_error(workload, pod))
                     .or_else(|| failing.clone().filter(|_| !assumed))
             }),
+            gate_setters: Vec::new(),
             untried: assumed && failing.is_some()
                 || self
                     .pods_with_next_template(owner, pod)
@@ -454,7 +540,10 @@ impl<'p, 'a> Owners<'p, 'a> {
                 }
                 for made in self.evicted.before.of_workload(&workload.key).iter() {
                     let controller = self.scaled_controller(index, &made.controller);
-                    members.extend(made.pods.iter().map(|member| (*member, index, controller)));
+                    let pods = made.pods.iter().filter(|member| {
+                        self.has_role(workload, self.evicted.before.pod(member.index))
+                    });
+                    members.extend(pods.map(|member| (*member, index, controller)));
                 }
             }
             members.sort_unstable_by_key(|(member, ..)| member.index);

@@ -4,7 +4,7 @@ use crate::document::gap::Class;
 use crate::kubernetes::disruption::Counted;
 use crate::kubernetes::eviction::{self, Allowance};
 
-use super::super::ids::{BackendId, BudgetId, ControllerId, List, WorkloadId};
+use super::super::ids::{BackendId, BudgetId, CandidateId, ControllerId, List, WorkloadId};
 use super::super::model::{Budget, Model, count, counted};
 use super::{MinCount, PodFate, Progress, Replacement, State};
 
@@ -48,7 +48,35 @@ impl<'a> State<'a> {
             workload.0 += 1;
             workload.1 += i64::from(replacement.sure);
         }
+        for workload in model.workloads.ids() {
+            ready[workload].0 -= self.ready_in_broken_groups(model, workload, false);
+            ready[workload].1 -= self.ready_in_broken_groups(model, workload, true);
+        }
         ready
+    }
+
+    /// Counts a workload's Ready pods that serve nothing, because their group lacks a member. With
+    /// `only_sure`, replacements count only if they were certainly Ready in time.
+    pub fn ready_in_broken_groups(
+        &self,
+        model: &Model<'a>,
+        workload: WorkloadId,
+        only_sure: bool,
+    ) -> i64 {
+        let mut idle = 0;
+        for group in &model.workloads[workload].groups {
+            let (here, lost): (Vec<CandidateId>, Vec<_>) =
+                group.candidates.iter().partition(|id| self.stands(**id));
+            let back = self.count_ready_replacements(model, only_sure, |replacement| {
+                replacement.replaces.is_some_and(|old| lost.contains(&old))
+            });
+            if back < count(lost.len()) {
+                let pods = here.iter().map(|id| model.candidates[*id].pod);
+                let ready = pods.filter(|pod| pod.ready() && !pod.metadata.terminating());
+                idle += group.ready_staying + count(ready.count()) + back;
+            }
+        }
+        idle
     }
 
     /// Returns the number of endpoints of a backend. With `only_sure`, replacements count only if

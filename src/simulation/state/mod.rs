@@ -120,7 +120,7 @@ pub struct Replacement {
     pub nodes: NodeSet,
     /// Whether the pod was certainly Ready when the latest round began.
     pub sure: bool,
-    /// Whether the kubelet was able to update the pod's status.
+    /// Whether the kubelet was able to update the pod's status, and its readiness gates are set.
     pub reported: bool,
     /// Whether the pod was added to the endpoints of its Services.
     pub published: bool,
@@ -334,6 +334,7 @@ impl<'a> State<'a> {
             !replacement.reported
                 && matches!(replacement.progress, Progress::Placed { .. })
                 && self.admits(model, &model.controllers[replacement.controller].start.status)
+                && self.awaited_gate_setter(model, replacement).is_none()
         });
         for index in reportable {
             self.replacements[index].reported = true;

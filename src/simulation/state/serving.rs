@@ -4,8 +4,8 @@ use crate::document::gap::Class;
 
 use super::super::api_call::ApiCall;
 use super::super::ids::{CandidateId, ControllerId, WebhookId};
-use super::super::model::{ComponentPods, DeletionBlocker, Model};
-use super::{PodFate, Progress, State, TerminationGrace};
+use super::super::model::{ComponentPods, DeletionBlocker, GateSetter, Model};
+use super::{PodFate, Progress, Replacement, State, TerminationGrace};
 
 impl<'a> State<'a> {
     pub(super) fn stands(&self, candidate: CandidateId) -> bool {
@@ -22,6 +22,18 @@ impl<'a> State<'a> {
                     && self.becomes_ready(model, replacement.controller)
                     && matches!(replacement.progress, Progress::Placed { node, crashes: false } if self.placement.node(node).node().ready())
             })
+    }
+
+    /// Returns the controller that a placed replacement needs for a readiness gate, if it is down.
+    pub fn awaited_gate_setter<'m>(
+        &self,
+        model: &'m Model<'a>,
+        replacement: &Replacement,
+    ) -> Option<&'m GateSetter> {
+        let waits =
+            !replacement.reported && matches!(replacement.progress, Progress::Placed { .. });
+        let mut setters = model.controllers[replacement.controller].gate_setters.iter();
+        setters.find(|setter| waits && !self.is_running(model, &setter.pods))
     }
 
     /// Returns whether calls to a webhook currently fail.

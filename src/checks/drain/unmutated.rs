@@ -1,0 +1,82 @@
+//! Finds replacements that miss the change of a mutating webhook that fails open. Such a pod
+//! becomes Ready without its sidecar or credentials, and stays so until it is deleted.
+
+use crate::cluster::objects::{Container, PodSpec, Webhook};
+use crate::kubernetes::admission::{self, Called, Operation, Request};
+use crate::simulation::ids::{BackendId, CandidateId, WebhookId};
+use crate::simulation::model::Candidate;
+
+use super::Context;
+
+/// Suffixes of the names of webhooks that change only pods that opt in, and always add a container
+/// to those.
+const SIDECAR_INJECTORS: [&str; 4] = [
+    "linkerd-proxy-injector.linkerd.io",
+    "sidecar-injector.dapr.io",
+    "sidecar-injector.istio.io",
+    "vault.hashicorp.com",
+];
+
+/// Describes a replacement that may be created without the change of one of the `open` webhooks,
+/// whose backend loses its endpoints.
+pub(super) fn consequence(
+    context: &Context<'_>,
+    backend: BackendId,
+    open: &[WebhookId],
+) -> Option<String> {
+    let mut affected: Vec<(&Candidate<'_>, Option<&str>)> = Vec::new();
+    for (id, candidate) in context.trace.model.candidates.with_ids() {
+        if open.iter().any(|hook| misses(context, backend, *hook, id)) {
+            affected.push((candidate, injected_container(candidate)));
+        }
+    }
+    let (candidate, container) =
+        affected.iter().find(|(_, container)| container.is_some()).or(affected.first())?;
+    let change = match container {
+        Some(name) => format!("container {name}"),
+        None => "the webhook's changes".to_owned(),
+    };
+    let others = match affected.len() - 1 {
+        0 => String::new(),
+        more => format!(". The same holds for {more} more"),
+    };
+    Some(format!(
+        "failurePolicy is Ignore: the replacement of {} may be created without {change}, and stays \
+            so until it is deleted{others}",
+        candidate.pod.metadata.name
+    ))
+}
+
+/// Returns whether the pod is replaced, and the webhook may change its replacement.
+fn misses(context: &Context<'_>, backend: BackendId, hook: WebhookId, id: CandidateId) -> bool {
+    let (trace, model) = (context.trace, &context.trace.model);
+    let (candidate, configured) = (&model.candidates[id], &model.hooks[hook].configured);
+    let Some(template) = model.controller_of(id).and_then(|it| it.template) else { return false };
+    let backend = &model.backends[backend];
+    // A webhook can change fields that are not read, such as `env`, so a matching rule is enough.
+    // Better evidence is needed where it most likely left the running pod alone.
+    let needs_evidence = backend.down_before()
+        || backend.candidates.contains(&id)
+        || injects_sidecars(configured.webhook);
+    if !configured.mutating || needs_evidence && injected_container(candidate).is_none() {
+        return false;
+    }
+    let request = Request::pod(Operation::Create, "", template.namespace, template.labels);
+    admission::called(context.snapshot, configured.webhook, &request) != Called::No
+        && trace.final_states.iter().any(|end| trace.replacement(end, id).is_some())
+}
+
+fn injects_sidecars(webhook: &Webhook) -> bool {
+    SIDECAR_INJECTORS.iter().any(|suffix| webhook.name.ends_with(suffix))
+}
+
+/// Returns the name of a container that the pod has and its template lacks.
+fn injected_container<'a>(candidate: &Candidate<'a>) -> Option<&'a str> {
+    let template = &candidate.owner.template()?.spec;
+    let mut names = containers(&candidate.pod.spec).map(|container| container.name.as_str());
+    names.find(|name| containers(template).all(|own| own.name != *name))
+}
+
+fn containers(spec: &PodSpec) -> impl Iterator<Item = &Container> {
+    spec.init_containers.iter().chain(&spec.containers)
+}
