@@ -41,9 +41,21 @@ pub struct Summary {
     pub todo: Option<String>,
 }
 
+/// How much of the input the linter has checked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Checked {
+    /// The files are empty.
+    Nothing,
+    Everything,
+    /// Only the operator's keys in the values of GPUStack's own chart.
+    PartOfGpustack,
+    /// Only the operator's keys in the values of another parent chart.
+    PartOfUmbrella,
+}
+
 impl ValuesLint {
-    /// The answer in short, of what was found in files that may be empty.
-    pub fn summarized(mut self, empty: bool) -> Self {
+    /// Adds the summary.
+    pub fn summarized(mut self, checked: Checked) -> Self {
         let open = || self.findings.iter().filter(|finding| !finding.accepted);
         let worse = open()
             .filter(|finding| finding.severity > crate::document::finding::Severity::Info)
@@ -61,7 +73,14 @@ impl ValuesLint {
             Finding::deciding(&self.findings).or_else(|| accepted(&self.findings).next()),
             worse,
         ) {
-            (None, _) if empty => format!(
+            (None, _) if checked == Checked::PartOfGpustack => format!(
+                "{files} is read as values of GPUStack's own chart. No problem was found in what \
+                    it sets for the operator"
+            ),
+            (None, _) if checked == Checked::PartOfUmbrella => {
+                format!("No problem was found in what {files} sets below gpustack-operator")
+            }
+            (None, _) if checked == Checked::Nothing => format!(
                 "{files} sets nothing: the chart's defaults apply, with one replica of each \
                     component"
             ),

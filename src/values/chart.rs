@@ -3,13 +3,47 @@
 
 use crate::gpustack::setting::{CARRIED_BELOW, Home};
 
+use super::keys;
 use super::reader::{Data, Entry, Map, Node};
+use super::source::Span;
 
 /// The key under which the GPUStack chart nests the operator chart's values.
 const SUBCHART_KEY: &str = "gpustack-operator";
 
-/// Top-level keys that only the GPUStack chart has.
+/// Top-level keys that identify the GPUStack chart, whatever else the values hold.
 const GPUSTACK_ONLY_KEYS: [&str; 3] = ["higress-core", "higressPlugins", "server"];
+
+/// Further keys that only the GPUStack chart has (gpustack/gpustack:
+/// `charts/gpustack-chart/values.yaml`). They can also be mistakes in the operator's values.
+const GPUSTACK_KEYS: [&str; 11] = [
+    "worker.gpuVendors",
+    "worker.environmentConfig",
+    "worker.extraVolumeMounts",
+    "worker.extraVolumes",
+    "worker.metricsPort",
+    "worker.port",
+    "registrationToken",
+    "imagePullSecret",
+    "clusterDomain",
+    "gateway",
+    "debug",
+];
+
+/// The key with which the GPUStack chart 2.2 configures the operator, and its children.
+const OPERATOR_KEY: (&str, [&str; 4]) =
+    ("operator", ["environmentConfig", "image", "nodeSelector", "resources"]);
+
+/// The keys from which the chart was inferred, where they leave room for doubt.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum Evidence {
+    /// The chart is stated or certain, or no key is the GPUStack chart's.
+    #[default]
+    Clear,
+    /// This key is the GPUStack chart's, and none is only the operator's.
+    Suggests(&'static str),
+    /// The values have a key of each chart.
+    Mixed { gpustack: String, at: Span, operator: String },
+}
 
 /// The chart that a release installs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -27,6 +61,10 @@ pub enum Of {
 pub struct Release {
     /// The chart that the release installs.
     pub of: Of,
+    /// What the keys say about the chart, if it is not stated.
+    pub evidence: Evidence,
+    /// The release's name, if it is known.
+    pub name: Option<String>,
     /// The key prefix of the operator's values, and the operator chart's version.
     pub home: Home,
     /// The parent chart's own values, outside the operator's key.
@@ -50,20 +88,30 @@ impl Of {
 /// Extracts the operator chart's values from a release's values, and updates `release` with what
 /// was detected.
 pub fn extract_operator_values(mut root: Map, release: &mut Release) -> Map {
+    let has_subchart = root.get(SUBCHART_KEY).is_some_and(|entry| entry.value.map().is_some());
+    let is_gpustack = GPUSTACK_ONLY_KEYS.iter().any(|key| root.get(key).is_some());
+    if release.of == Of::Unknown && !is_gpustack && !has_subchart {
+        release.evidence = weigh_keys(&root);
+    }
+    match release.evidence {
+        Evidence::Clear => {}
+        Evidence::Suggests(_) => release.of = Of::Gpustack,
+        // They are reported together, as one fault.
+        Evidence::Mixed { .. } => {
+            gpustack_keys(&root).into_iter().for_each(|(path, _)| remove(&mut root, path));
+        }
+    }
     let carries = match release.of {
         Of::Operator => false,
         Of::Gpustack => true,
-        Of::Unknown => {
-            root.get(SUBCHART_KEY).is_some_and(|entry| entry.value.map().is_some())
-                || GPUSTACK_ONLY_KEYS.iter().any(|key| root.get(key).is_some())
-        }
+        Of::Unknown => has_subchart || is_gpustack,
     };
     if !carries {
         return root;
     }
     release.home.below = CARRIED_BELOW;
     // Without a GPUStack-only key, the parent could be any umbrella chart.
-    if GPUSTACK_ONLY_KEYS.iter().any(|key| root.get(key).is_some()) {
+    if is_gpustack || find(&root, "worker.gpuVendors").is_some() {
         release.of = Of::Gpustack;
     }
     let place = root.entries.iter().position(|entry| entry.key == SUBCHART_KEY);
@@ -77,4 +125,54 @@ pub fn extract_operator_values(mut root: Map, release: &mut Release) -> Map {
     }
     release.beside = root;
     own
+}
+
+fn weigh_keys(root: &Map) -> Evidence {
+    match (gpustack_keys(root).first(), operator_key(root)) {
+        (None, _) => Evidence::Clear,
+        (Some((key, _)), None) => Evidence::Suggests(key),
+        (Some((key, at)), Some(operator)) => {
+            Evidence::Mixed { gpustack: (*key).to_owned(), at: *at, operator }
+        }
+    }
+}
+
+/// Returns the keys that are valid in the GPUStack chart and not in the operator's.
+fn gpustack_keys(root: &Map) -> Vec<(&'static str, Span)> {
+    let (operator, children) = OPERATOR_KEY;
+    let is_valid = |map: &Map| map.entries.iter().all(|entry| children.contains(&&*entry.key));
+    let valid = root.get(operator).and_then(|entry| entry.value.map()).is_some_and(is_valid);
+    let paths = GPUSTACK_KEYS.into_iter().chain(valid.then_some(operator));
+    paths.filter_map(|path| Some((path, find(root, path)?.at))).collect()
+}
+
+/// Returns the first key that the operator's chart reads and the GPUStack chart does not have.
+fn operator_key(root: &Map) -> Option<String> {
+    const SHARED: [&str; 6] =
+        ["global", "image", "worker", "worker.dataDir", "worker.enabled", "worker.nodeSelector"];
+    let worker = root.get("worker").and_then(|entry| entry.value.map());
+    let worker = worker.into_iter().flat_map(|map| &map.entries);
+    let paths = root.entries.iter().map(|entry| entry.key.clone());
+    paths
+        .chain(worker.map(|entry| format!("worker.{}", entry.key)))
+        .find(|path| keys::is_read(path) && !SHARED.contains(&path.as_str()))
+}
+
+/// Returns the entry at a path of one or two keys.
+fn find<'m>(root: &'m Map, path: &str) -> Option<&'m Entry> {
+    match path.split_once('.') {
+        Some((parent, key)) => root.get(parent)?.value.map()?.get(key),
+        None => root.get(path),
+    }
+}
+
+fn remove(root: &mut Map, path: &str) {
+    let Some((parent, key)) = path.split_once('.') else {
+        return root.entries.retain(|entry| entry.key != path);
+    };
+    for entry in root.entries.iter_mut().filter(|entry| entry.key == parent) {
+        if let Data::Map(map) = &mut entry.value.data {
+            remove(map, key);
+        }
+    }
 }

@@ -11,6 +11,8 @@ use crate::gpustack::setting::{Version, version};
 pub struct DeclaredRelease {
     /// The kind and name, which identify the release when a later file patches it.
     pub name: String,
+    /// The name of the Helm release, if the manifest determines it.
+    pub release_name: Option<String>,
     /// The release's chart, or `None` if it is not a GPUStack chart.
     pub of: Option<Of>,
     /// The chart version, which is only used for the operator chart.
@@ -121,6 +123,7 @@ impl Finder<'_> {
         });
         let mut held = self.new_release(root, [chart, address, referred], tag);
         held.more.extend(from);
+        held.release_name = text(root, &["spec", "releaseName"]).map(str::to_owned);
         self.add_values(&mut held, entry(root, &["spec", "values"]))?;
         Ok(held)
     }
@@ -139,6 +142,7 @@ impl Finder<'_> {
             let said = |key| text(origin, &[key]);
             let names = [said("chart"), said("path"), said("repoURL")];
             let mut held = self.new_release(root, names, said("targetRevision"));
+            held.release_name = text(helm, &["releaseName"]).map(str::to_owned);
             held.more.extend(string_items(helm.find(&["valueFiles"])));
             // `valuesObject` replaces `values` entirely instead of being merged with it.
             let object = entry(helm, &["valuesObject"]).filter(|entry| !entry.value.is_empty());
@@ -155,6 +159,7 @@ impl Finder<'_> {
         let said = |key| text(root, &["spec", key]);
         let mut held = self.new_release(root, [said("chart"), said("repo"), None], said("version"));
         held.name = format!("HelmChart {}", text(root, &["metadata", "name"]).unwrap_or_default());
+        held.release_name = text(root, &["metadata", "name"]).map(str::to_owned);
         self.add_values(&mut held, entry(root, &["spec", "valuesContent"]))?;
         self.add_values(&mut held, entry(root, &["spec", "values"]))?;
         let set = root.find(&["spec", "set"]).and_then(Node::map);
@@ -219,6 +224,7 @@ fn helmfile(release: &Node) -> DeclaredRelease {
             said("namespace").unwrap_or_default(),
             said("name").unwrap_or_default()
         ),
+        release_name: said("name").map(str::to_owned),
         of: said("chart").and_then(Of::named),
         version: said("version").and_then(version),
         values: maps.chain(set.iter().filter_map(set_parameter)).collect(),
@@ -233,6 +239,7 @@ fn kustomize(chart: &Node) -> DeclaredRelease {
     let files = said("valuesFile").map(str::to_owned).into_iter();
     DeclaredRelease {
         name: format!("chart {}", said("releaseName").or(said("name")).unwrap_or_default()),
+        release_name: said("releaseName").map(str::to_owned),
         of: said("name").or(said("repo")).and_then(Of::named),
         version: said("version").and_then(version),
         values: chart.find(&["valuesInline"]).and_then(Node::map).cloned().into_iter().collect(),

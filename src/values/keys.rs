@@ -89,7 +89,6 @@ pub const KEYS: &[(&str, Takes)] = &[
         "gpustack-operator",
         Nothing("what is below it belongs one level up, unless another chart carries this one"),
     ),
-    // Other charts under the same umbrella may read further global keys.
     (
         "global",
         Keys(&[
@@ -476,6 +475,11 @@ pub fn takes(path: &str) -> Option<Takes> {
             _ => None,
         }
     })
+}
+
+/// Returns whether the chart reads the key at `path`.
+pub fn is_read(path: &str) -> bool {
+    !matches!(takes(path), None | Some(Meant(_) | Nothing(_)))
 }
 
 /// Returns the names of the keys that the chart reads in the map at `path`.

@@ -92,6 +92,7 @@ impl Values {
                     held.values.iter().for_each(|values| self.root.merge(values.clone()));
                     self.anchors.extend(&held.anchors);
                     self.release.more.extend(held.more.iter().cloned());
+                    self.release.name = held.release_name.clone().or(self.release.name.take());
                     let home = &mut self.release.home;
                     home.version =
                         held.version.filter(|_| held.of == Some(Of::Operator)).or(home.version);

@@ -4,7 +4,9 @@
 mod agree;
 mod chart;
 mod gitops;
+mod indentation;
 mod mistakes;
+mod which_chart;
 
 use std::fs;
 use std::io::{Read, Write};

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use clap::Args;
+use clap::{Args, ValueEnum};
 
 use crate::checks::{assessed, finding, object};
 use crate::cluster::connect::flags::ConnectionFlags;
@@ -18,10 +18,10 @@ use crate::commands::reading;
 use crate::document::accepted::Accepted;
 use crate::document::finding::{Certainty, Finding, Location, NotAssessed, Remedy, Verdict};
 use crate::document::kubectl::Kubectl;
-use crate::document::values_lint::{Summary, ValuesLint};
+use crate::document::values_lint::{Checked, Summary, ValuesLint};
 use crate::gpustack::install::Install;
 use crate::gpustack::setting::{Home, version};
-use crate::values::chart::{Of, Release};
+use crate::values::chart::{Evidence, Of, Release};
 use crate::values::fix::{harmless, mended};
 use crate::values::lint::{Fault, Nodes, lint_all};
 use crate::values::reader::Values;
@@ -50,6 +50,18 @@ pub struct LintArgs {
     // follow it.
     #[arg(long, value_name = "NAME", num_args = 0..=1, require_equals = true, default_missing_value = "")]
     pub cluster: Option<String>,
+
+    /// Read the values for this chart: operator or gpustack
+    ///
+    /// It applies where the files name none. By default, the keys decide.
+    #[arg(
+        long,
+        value_enum,
+        value_name = "CHART",
+        hide_possible_values = true,
+        conflicts_with = "installed"
+    )]
+    pub chart: Option<ChartName>,
 
     /// Assume this version of the operator's chart
     ///
@@ -90,6 +102,17 @@ pub struct LintArgs {
     /// How the answer is printed.
     #[command(flatten)]
     pub output: OutputFlags,
+}
+
+/// A value of `--chart`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub enum ChartName {
+    /// The gpustack-operator chart.
+    #[value(alias = "gpustack-operator")]
+    Operator,
+    /// GPUStack's own chart.
+    #[value(alias = "gpustack-chart")]
+    Gpustack,
 }
 
 /// Runs the command and returns the exit code.
@@ -152,10 +175,15 @@ fn known(args: &LintArgs, install: Option<&Install<'_>>) -> Release {
     let version = args.chart_version.as_deref().map_or(installed.version, version);
     Release {
         of: match install {
-            None => Of::Unknown,
+            None => match args.chart {
+                None => Of::Unknown,
+                Some(ChartName::Operator) => Of::Operator,
+                Some(ChartName::Gpustack) => Of::Gpustack,
+            },
             Some(install) if install.carried => Of::Gpustack,
             Some(_) => Of::Operator,
         },
+        name: install.map(|install| install.release.to_owned()).or(args.install.release.clone()),
         home: Home { version, ..Home::default() },
         ..Release::default()
     }
@@ -246,6 +274,8 @@ fn document(
             missing_right: None,
         }
     }));
+    let parent = releases.iter().find(|values| !values.release.beside.entries.is_empty());
+    not_assessed.extend(parent.map(|values| unchecked_keys(&values.release)));
     if matches!(nodes, Nodes::Unknown) {
         not_assessed.push(NotAssessed {
             what: "replicas against nodes".to_owned(),
@@ -267,7 +297,30 @@ fn document(
         not_assessed,
         fixable,
     };
-    document.summarized(releases.iter().all(|values| values.root.entries.is_empty()))
+    let is_empty = releases.iter().all(|values| values.root.entries.is_empty());
+    document.summarized(match parent.map(|values| values.release.of) {
+        Some(Of::Gpustack) => Checked::PartOfGpustack,
+        Some(_) => Checked::PartOfUmbrella,
+        None if is_empty => Checked::Nothing,
+        None => Checked::Everything,
+    })
+}
+
+/// Says that the parent chart's own keys are not checked, and why it was taken to be the chart.
+fn unchecked_keys(release: &Release) -> NotAssessed {
+    let why = match release.evidence {
+        Evidence::Suggests(key) => format!(
+            "the file does not name its chart, and `{key}` is a key of GPUStack's own. If it is \
+                for the operator's chart, add --chart operator"
+        ),
+        _ => "only the keys of the operator's chart are known".to_owned(),
+    };
+    NotAssessed {
+        what: "keys outside of gpustack-operator".to_owned(),
+        why,
+        affects_verdict: false,
+        missing_right: None,
+    }
 }
 
 /// Converts a lint fault to a finding with a source location.

@@ -1,9 +1,9 @@
 //! Lints operator keys that are set at the top level of the GPUStack chart instead of under its
-//! `gpustack-operator` key.
+//! `gpustack-operator` key, and values that mix the keys of both charts.
 
 use crate::document::codes::Code;
 use crate::gpustack::setting::CARRIED_BELOW;
-use crate::values::chart::Of;
+use crate::values::chart::{Evidence, Of};
 
 use super::{Chart, Fault};
 
@@ -26,14 +26,20 @@ pub fn faults(chart: &Chart<'_>) -> Vec<Fault> {
         .entries
         .iter()
         .filter(|entry| OPERATOR_SUBCHARTS.contains(&entry.key.as_str()));
-    let top = top.map(|entry| (Code::ValuesUnknownKey, entry, entry.key.clone()));
-    let worker = release.beside.get("worker").and_then(|entry| entry.value.map());
-    let worker = worker.map(|map| map.entries.as_slice()).unwrap_or_default().iter();
-    let worker = worker
-        .filter(|entry| OPERATOR_WORKER_KEYS.contains(&entry.key.as_str()))
-        .map(|entry| (Code::ValuesWrongKey, entry, format!("worker.{}", entry.key)));
-    let told = top.chain(worker).map(|(code, entry, path)| {
-        let meant = format!("{CARRIED_BELOW}{path}");
+    let top =
+        top.map(|entry| (Code::ValuesUnknownKey, entry, entry.key.clone(), entry.key.clone()));
+    let worker = ["worker", "operator"].into_iter().flat_map(|parent| {
+        let map = release.beside.get(parent).and_then(|entry| entry.value.map());
+        let entries = map.into_iter().flat_map(|map| &map.entries);
+        entries.filter(|entry| OPERATOR_WORKER_KEYS.contains(&entry.key.as_str())).map(
+            move |entry| {
+                let key = &entry.key;
+                (Code::ValuesWrongKey, entry, format!("{parent}.{key}"), format!("worker.{key}"))
+            },
+        )
+    });
+    let told = top.chain(worker).map(|(code, entry, path, right)| {
+        let meant = format!("{CARRIED_BELOW}{right}");
         let message = format!("GPUStack's chart does not read `{path}`, but `{meant}`");
         Fault::at(code, entry.at, path, message)
             .renders("the operator's defaults")
@@ -41,4 +47,19 @@ pub fn faults(chart: &Chart<'_>) -> Vec<Fault> {
             .advice(format!("move it to `{meant}`"))
     });
     told.collect()
+}
+
+/// Reports values that have keys of both charts. Some have no effect, whichever chart is installed.
+pub fn ambiguous_chart(chart: &Chart<'_>) -> Option<Fault> {
+    let Evidence::Mixed { gpustack, at, operator } = &chart.values.release.evidence else {
+        return None;
+    };
+    let message = format!(
+        "the chart is ambiguous: `{gpustack}` is a key of GPUStack's own chart, and `{operator}` \
+            one of the operator's"
+    );
+    let fault = Fault::at(Code::ValuesUnknownKey, *at, gpustack, message)
+        .consequence("one of the two has no effect, and --fix changes nothing")
+        .advice("name the chart with --chart gpustack or --chart operator");
+    Some(fault)
 }

@@ -8,6 +8,7 @@
 mod affinity;
 mod beside;
 mod budgets;
+mod indentation;
 mod kueue;
 mod replicas;
 mod shape;
@@ -117,6 +118,11 @@ pub fn lint(chart: &Chart<'_>) -> Vec<Fault> {
         fault.add_subchart_prefix(chart.values.release.home);
     }
     found.extend(beside::faults(chart));
+    if let Some(fault) = beside::ambiguous_chart(chart) {
+        // An edit that is right for one chart may break the other.
+        found.iter_mut().for_each(|fault| fault.edits.clear());
+        found.push(fault);
+    }
     found.sort_by_key(|fault| fault.at);
     found
 }

@@ -8,6 +8,7 @@ use crate::values::keys::{self, KEYS, Takes};
 use crate::values::reader::{Data, Entry, Map, Node};
 use crate::values::source::Span;
 
+use super::indentation::{self, Slip};
 use super::switches::{is_in_disabled_component, would_disable};
 use super::{Chart, Edit, Fault, join};
 
@@ -95,11 +96,20 @@ impl ShapeChecker<'_> {
         self.report_duplicates(path, map);
         // A parent chart's `global` is shared with other subcharts, so it cannot be checked.
         let shared = path.is_empty() && self.chart.values.release.beside.get("global").is_some();
-        for entry in map.entries.iter().filter(|entry| !shared || entry.key != "global") {
+        let mut rest = map.entries.as_slice();
+        while let Some(entry) = rest.first() {
             let below = join(path, &entry.key);
-            match keys::takes(&below).filter(|_| !entry.key.contains('.')) {
-                Some(takes) => self.check_entry(&below, takes, entry, map),
-                None => self.report_unknown(path, entry, map),
+            let slip = Slip::after(self.chart, path, rest)
+                .filter(|_| !is_in_disabled_component(self.chart, &below));
+            rest = &rest[1 + slip.as_ref().map_or(0, Slip::entry_count)..];
+            match (slip, keys::takes(&below).filter(|_| !entry.key.contains('.'))) {
+                _ if shared && entry.key == "global" => {}
+                (Some(slip), _) => {
+                    let empty_parent = null_map_fault(self.chart, &below, entry);
+                    self.found.push(slip.explain(self.chart, empty_parent));
+                }
+                (None, Some(takes)) => self.check_entry(&below, takes, entry, map),
+                (None, None) => self.report_unknown(path, entry, map),
             }
         }
     }
@@ -130,7 +140,7 @@ impl ShapeChecker<'_> {
         }
         match (takes, &value.data) {
             (Takes::Meant(meant), _) => self.report_misplaced(path, meant, entry, map),
-            (Takes::Nothing(instead), _) => self.report_ignored(path, instead, entry),
+            (Takes::Nothing(instead), _) => self.report_ignored(path, instead, entry, map),
             (Takes::Keys(_), Data::Map(map)) => self.map(path, map),
             // A disabled component is not rendered, so its null maps do no harm.
             (Takes::Keys(_), Data::Null) if is_in_disabled_component(self.chart, path) => {}
@@ -190,6 +200,8 @@ impl ShapeChecker<'_> {
                 message: format!("the chart does not read `{}` here, but `{right}`", entry.key),
                 ..fault.advice(format!("write `{right}`")).edit(self.rename(here, entry, right))
             }
+        } else if let Some(advice) = indentation::advice(self.chart, here, entry, map) {
+            Fault { message: format!("nothing reads `{path}`"), ..fault.advice(advice) }
         } else {
             Fault {
                 message: format!("nothing reads `{path}`; the key is `{meant}`"),
@@ -205,7 +217,7 @@ impl ShapeChecker<'_> {
         id.is_some_and(|id| self.chart.replicas(*id) < 2)
     }
 
-    fn report_ignored(&mut self, path: &str, instead: &str, entry: &Entry) {
+    fn report_ignored(&mut self, path: &str, instead: &str, entry: &Entry, map: &Map) {
         let message = format!("nothing reads `{path}`: {instead}");
         let fault = Fault::at(code_for_path(path, Code::ValuesIgnoredKey), entry.at, path, message);
         let fault = fault.renders(default(path, path)).consequence(consequence_if_unset(path));
@@ -215,6 +227,8 @@ impl ShapeChecker<'_> {
             }
             false => format!("remove it: {instead}"),
         };
+        let place = path.rsplit_once('.').map_or("", |(place, _)| place);
+        let fix = indentation::advice(self.chart, place, entry, map).unwrap_or(fix);
         self.found.push(fault.advice(fix));
     }
 
@@ -265,12 +279,21 @@ impl ShapeChecker<'_> {
             );
             return;
         }
+        let what = if place.is_empty() { "the chart" } else { place };
+        let unknown = fault(format!("{what} has no key `{key}`")).consequence("it has no effect");
+        // A near miss in the same map is more likely than a lost indentation, unless the key above
+        // has exactly this child.
+        let is_typo =
+            nearest_name(key, &keys::child_keys(place)).is_some() && homes(key).is_empty();
+        if let Some(advice) =
+            indentation::advice(self.chart, place, entry, map).filter(|_| !is_typo)
+        {
+            return self.found.push(unknown.advice(advice));
+        }
         let Some(meant) = suggest_key(place, key) else {
-            // Other charts under an umbrella may read unknown global keys.
-            if place != "global" {
-                let what = if place.is_empty() { "the chart" } else { place };
-                let fault = fault(format!("{what} has no key `{key}`"));
-                self.found.push(fault.consequence("it has no effect").advice("remove it"));
+            // The Topograph subchart, whose keys are not checked, may read further global keys.
+            if place != "global" || !self.chart.flag("topograph.enabled", false) {
+                self.found.push(unknown.advice(move_or_remove(place, key)));
             }
             return;
         };
@@ -390,8 +413,10 @@ impl ShapeChecker<'_> {
             let rename = right
                 .filter(|right| map.get(right).is_none())
                 .and_then(|right| self.rename(path, entry, right));
-            let fix =
-                right.map_or_else(|| "remove it".to_owned(), |right| format!("write `{right}`"));
+            let fix = right
+                .map(|right| format!("write `{right}`"))
+                .or_else(|| indentation::advice_after_blank(self.chart, entry, map))
+                .unwrap_or_else(|| "remove it".to_owned());
             self.found.push(fault.advice(fix).edit(rename));
         }
     }
@@ -510,11 +535,7 @@ fn suggest_key(place: &str, key: &str) -> Option<String> {
     if let Some(right) = nearest_name(key, &here) {
         return Some(join(place, right));
     }
-    let named =
-        |path: &&str| path.rsplit('.').next().is_some_and(|name| same_normalized(name, key));
-    let live =
-        KEYS.iter().filter(|(_, takes)| !matches!(takes, Takes::Meant(_) | Takes::Nothing(_)));
-    let all: Vec<&str> = live.map(|(path, _)| *path).filter(named).collect();
+    let all = homes(key);
     let below: Vec<&str> = all
         .iter()
         .copied()
@@ -523,6 +544,25 @@ fn suggest_key(place: &str, key: &str) -> Option<String> {
     match (below.as_slice(), all.as_slice()) {
         ([one], _) | ([], [one]) => Some((*one).to_owned()),
         _ => None,
+    }
+}
+
+/// Returns the paths at which the chart reads a key of this name.
+fn homes(key: &str) -> Vec<&'static str> {
+    let live =
+        KEYS.iter().filter(|(_, takes)| !matches!(takes, Takes::Meant(_) | Takes::Nothing(_)));
+    let named =
+        |path: &&str| path.rsplit('.').next().is_some_and(|name| same_normalized(name, key));
+    live.map(|(path, _)| *path).filter(named).collect()
+}
+
+/// Advises on a key that has no single correct place.
+fn move_or_remove(place: &str, key: &str) -> String {
+    let homes = homes(key);
+    let below = homes.iter().find(|path| path.starts_with(&format!("{place}.")));
+    match below.or(homes.first()) {
+        Some(example) => format!("move it below the component that it is for, such as `{example}`"),
+        None => "remove it".to_owned(),
     }
 }
 

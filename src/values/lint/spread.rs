@@ -199,8 +199,9 @@ fn pod_labels(chart: &Chart<'_>, id: ComponentId) -> Vec<(&'static str, Option<S
         Some(value.unwrap_or(default).to_owned())
     };
     let fixed = |value: &str| Some(value.to_owned());
+    let instance = (INSTANCE, chart.values.release.name.clone());
     let release = [
-        (INSTANCE, None),
+        instance.clone(),
         ("app.kubernetes.io/managed-by", fixed("Helm")),
         ("helm.sh/chart", None),
     ];
@@ -220,12 +221,12 @@ fn pod_labels(chart: &Chart<'_>, id: ComponentId) -> Vec<(&'static str, Option<S
         ComponentId::Kueue => vec![
             (NAME, text("kueue.nameOverride", "kueue")),
             ("control-plane", fixed("controller-manager")),
-            (INSTANCE, None),
+            instance,
         ],
         ComponentId::NfdMaster | ComponentId::NfdGc => vec![
             (NAME, text("node-feature-discovery.nameOverride", "node-feature-discovery")),
             ("role", fixed(if id == ComponentId::NfdGc { "gc" } else { "master" })),
-            (INSTANCE, None),
+            instance,
         ],
         ComponentId::NfsController => {
             let app = text("csi-driver-nfs.controller.name", "csi-nfs-controller");
@@ -262,6 +263,7 @@ fn first_mismatch(
                     None => format!("their `{}` is {has}, not {value}", entry.key),
                 }
             }
+            Some((INSTANCE, None)) if !may_name_release(value) => foreign_instance(value),
             Some(_) => continue,
         };
         return Some(((entry.at, format!(".matchLabels.{}", entry.key)), what));
@@ -269,6 +271,9 @@ fn first_mismatch(
     for item in selector.value.find(&["matchExpressions"]).map(Node::items).unwrap_or_default() {
         let key = item.find(&["key"]).and_then(Node::text).unwrap_or_default();
         let has = pod.iter().find(|(known, _)| *known == key);
+        if let (Some((INSTANCE, None)), Some(name)) = (has, only_foreign_instances(item)) {
+            return Some(((item.at, ".matchExpressions".to_owned()), foreign_instance(name)));
+        }
         if has.is_some_and(|(_, value)| {
             value.as_ref().is_none_or(|value| value.starts_with(WILDCARD))
         }) {
@@ -283,6 +288,28 @@ fn first_mismatch(
         }
     }
     None
+}
+
+/// Returns whether `name` can be taken for the release's name when that is not known. Selectors are
+/// often copied from a separate installation of a subchart, where the release is called `kueue` or
+/// `nfd`.
+fn may_name_release(name: &str) -> bool {
+    name.contains("gpustack")
+}
+
+fn foreign_instance(name: &str) -> String {
+    format!(
+        "their `{INSTANCE}` is the name of GPUStack's release. If that is {name}, say so with \
+            --release"
+    )
+}
+
+/// Returns the first value of an `In` requirement, if none of its values may name the release.
+fn only_foreign_instances(requirement: &Node) -> Option<&str> {
+    let is_in = requirement.find(&["operator"]).and_then(Node::text) == Some("In");
+    let names = || requirement.find(&["values"]).into_iter().flat_map(Node::items);
+    let foreign = !names().filter_map(Node::text).any(may_name_release);
+    names().find_map(Node::text).filter(|_| is_in && foreign)
 }
 
 /// Returns where and why an affinity term fails to select the component's own pods.

@@ -1,0 +1,63 @@
+//! Telling the values of GPUStack's own chart from those of the operator's.
+
+use std::fs;
+
+use super::{fixed, out, run};
+
+/// Lints a text, and returns the exit code and the output on one line.
+fn lint(text: &str, flags: &[&str]) -> (Option<i32>, String) {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("values.yaml");
+    fs::write(&file, text).unwrap();
+    let output = run(&[&["values", "lint", file.to_str().unwrap()], flags].concat());
+    (output.status.code(), out(&output).split_whitespace().collect::<Vec<_>>().join(" "))
+}
+
+#[test]
+fn keys_of_gpustacks_own_chart_are_left_alone() {
+    for text in [
+        "worker:\n  gpuVendors: [ascend]\n",
+        "operator:\n  nodeSelector: {pool: system}\n",
+        "registrationToken: abc\nworker: {enabled: false, port: 10150}\n",
+    ] {
+        let (exit, said) = lint(text, &[]);
+        assert_eq!(exit, Some(0), "{said}");
+        assert!(
+            said.contains("GPUStack's own chart") && said.contains("--chart operator"),
+            "{said}"
+        );
+        assert!(!said.contains("Every setting"), "{said}");
+        assert_eq!(fixed(text), text);
+        let (exit, said) = lint(text, &["--chart", "operator"]);
+        assert!(exit == Some(1) && said.contains("values-unknown-key"), "{said}");
+    }
+}
+
+#[test]
+fn keys_of_both_charts_are_reported_and_nothing_is_changed() {
+    for text in [
+        "worker:\n  gpuVendors: [ascend]\n  replicas: \"1\"\n",
+        "operator: {resources: {}}\nkueue: {controllerManager: {replicaCount: 1}}\n",
+    ] {
+        let (exit, said) = lint(text, &[]);
+        assert_eq!(exit, Some(1), "{said}");
+        assert!(said.contains("chart is ambiguous") && !said.contains("remove it"), "{said}");
+        assert_eq!(fixed(text), text);
+        let (_, said) = lint(text, &["--chart", "gpustack"]);
+        assert!(said.contains("move it to `gpustack-operator."), "{said}");
+    }
+}
+
+#[test]
+fn a_selector_may_name_the_release_that_is_given() {
+    let text = fs::read_to_string(concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/tests/values/lint/selector-of-another-release.yaml"
+    ))
+    .unwrap();
+    assert_eq!(lint(&text, &["--release", "kueue"]).0, Some(0));
+    let text = text.replace("instance: kueue", "instance: gpustack");
+    assert_eq!(lint(&text, &[]).0, Some(0));
+    let (exit, said) = lint(&text, &["--release", "prod"]);
+    assert!(exit == Some(1) && said.contains("is prod, not gpustack"), "{said}");
+}
