@@ -28,6 +28,10 @@ pub struct StuckArgs {
     /// Flags of every view.
     #[command(flatten)]
     pub view: ViewFlags,
+
+    /// Also write the metrics to a file, or to a Pushgateway
+    #[arg(long, value_name = "FILE|URL", conflicts_with = "watch", value_hint = clap::ValueHint::AnyPath, help_heading = "Output")]
+    pub metrics_to: Option<String>,
 }
 
 impl Question for StuckArgs {
@@ -38,7 +42,7 @@ impl Question for StuckArgs {
     const FORETELLS: bool = true;
 
     fn given(&self) -> Given<'_> {
-        self.view.given()
+        Given { metrics_to: self.metrics_to.as_deref(), ..self.view.given() }
     }
 
     fn rights(&self) -> Rights {

@@ -64,7 +64,7 @@ pub fn drains(doc: &DrainPreflights) -> Vec<Metric> {
                 the first.",
             series: causes(&doc.findings, |finding| verdict(finding.node.as_deref()?)),
         },
-        read_at(&doc.header),
+        read_at("drain-preflight", &doc.header),
     ]
 }
 
@@ -81,7 +81,7 @@ pub fn held(doc: &StuckNodes) -> Vec<Metric> {
                 does it, as labels.",
             series: series.collect(),
         },
-        read_at(&doc.header),
+        read_at("stuck", &doc.header),
     ]
 }
 
@@ -108,7 +108,7 @@ pub fn verification(doc: &Verification) -> Vec<Metric> {
                 the first.",
             series: causes(&doc.findings, |_| Some(doc.verdict)),
         },
-        read_at(&doc.header),
+        read_at("verify", &doc.header),
     ]
 }
 
@@ -137,10 +137,11 @@ fn causes(findings: &[Finding], verdict: impl Fn(&Finding) -> Option<Verdict>) -
     series.into_values().collect()
 }
 
-/// Returns the time at which the cluster was read, so that alerts can detect stale data.
-fn read_at(header: &Header) -> Metric {
+/// Returns the time at which the cluster was read, so that alerts can detect stale data. The
+/// label keeps the series of two commands apart when node-exporter merges their files.
+fn read_at(command: &str, header: &Header) -> Metric {
     let time = header.observed_at.as_ref().and_then(|time| time.parse::<Timestamp>().ok());
-    let series = time.map(|time| Series { labels: Vec::new(), value: time.as_second() });
+    let series = time.map(|time| Series { value: time.as_second(), ..one([("command", command)]) });
     Metric {
         name: "gpustack_ha_read_timestamp_seconds",
         help: "When the cluster was read.",

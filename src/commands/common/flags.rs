@@ -91,7 +91,7 @@ pub enum Format {
     Github,
     /// A script that does it: the plan of drain-plan, the way out of drain-preflight.
     Sh,
-    /// Metrics of drain-preflight --each and of verify.
+    /// Metrics of drain-preflight --each, verify and stuck.
     Prometheus,
 }
 
