@@ -1,5 +1,5 @@
 # Rules for Prometheus, for the metrics of `drain-preflight --each` and `verify`. With the Prometheus operator they are the
-# `spec` of a PrometheusRule.
+# `spec` of a PrometheusRule. If you change `--by` in metrics.yaml, change it here too.
 groups:
 - name: gpustack-ha
   rules:
@@ -10,8 +10,8 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: "kubectl drain of {{ $labels.node }} {{ $labels.outcome }}: {{ $labels.code }}, {{ $labels.object }} in {{ $labels.namespace }}"
-      description: "The way out: kubectl gpustack-ha drain-preflight {{ $labels.node }}"
+      summary: "The drain of {{ $labels.node }} {{ $labels.outcome }}: {{ $labels.code }}, {{ $labels.object }} in {{ $labels.namespace }}"
+      description: "The way out: kubectl gpustack-ha drain-preflight {{ $labels.node }} --by kured"
   - alert: DrainTakesSomethingDown
     expr: >-
       gpustack_ha_drain_verdict{verdict="unsafe"}
@@ -20,7 +20,7 @@ groups:
       severity: info
     annotations:
       summary: "Draining {{ $labels.node }} takes something down until the uncordon, or for good"
-      description: "What, and how to avoid it: kubectl gpustack-ha drain-preflight {{ $labels.node }}"
+      description: "What, and how to avoid it: kubectl gpustack-ha drain-preflight {{ $labels.node }} --by kured"
   - alert: NodeLossNotSurvived
     expr: gpustack_ha_verify_survives_any_node == 0
     labels:
@@ -29,10 +29,12 @@ groups:
       summary: "GPUStack's control plane does not survive the loss of one of its nodes"
       description: "Which, and why: kubectl gpustack-ha verify"
   - alert: DrainPreflightIsOld
-    expr: time() - gpustack_ha_read_timestamp_seconds > 3 * 3600 or absent(gpustack_ha_read_timestamp_seconds)
+    expr: >-
+      time() - gpustack_ha_read_timestamp_seconds > 3 * 3600
+      or absent(gpustack_ha_read_timestamp_seconds{command="drain-preflight"})
     for: 15m
     labels:
       severity: warning
     annotations:
-      summary: "No drain was predicted for three hours"
+      summary: "gpustack-ha {{ $labels.command }} has not read the cluster for three hours"
       description: "See the last run: kubectl logs -n gpustack-ha -l batch.kubernetes.io/job-name --tail=20"

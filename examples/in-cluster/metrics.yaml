@@ -1,4 +1,4 @@
-# Asks every hour what draining each node would do, and puts the answer to a Pushgateway:
+# Asks every hour what kured's drain of each node would do, and puts the answer to a Pushgateway:
 #
 #   kubectl apply -f metrics.yaml
 #   kubectl create job now --from=cronjob/gpustack-ha -n gpustack-ha && kubectl logs -f job/now -n gpustack-ha
@@ -193,6 +193,8 @@ spec:
             args:
             - drain-preflight
             - --each
+            # Name what drains your nodes. kubectl's own drain refuses every node that runs a model of GPUStack, unless you add --force.
+            - --by=kured
             - --fail-on=never
             # Or a file for node-exporter's textfile collector, on a volume that this user may write: then keep the pod on one node.
             - --metrics-to=http://pushgateway.monitoring:9091

@@ -19,7 +19,8 @@ spec:
     - drain-preflight
     - $(SYSTEM_UPGRADE_NODE_NAME)
     - --fail-on=unsafe
-    # As the controller's own drain.
+    # As the controller's own drain. A pod without a controller, such as a model of GPUStack, stops both. To evict such
+    # pods, add --force here and `force: true` to `drain`.
     - --pod-selector=!upgrade.cattle.io/controller
   drain: {}
   upgrade:

@@ -269,7 +269,9 @@ impl Question for DrainPreflightArgs {
     }
 
     async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-        let flags = self.drain.flags()?;
+        let mut flags = self.drain.flags()?;
+        // Other drainers evict pods without a controller, so their PDBs and volumes matter.
+        flags.force |= by::other(self.by).is_some();
         let question = reading::drain::Question {
             names: &nodes::plain(&self.nodes),
             each: self.each,

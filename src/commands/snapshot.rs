@@ -21,7 +21,8 @@ use crate::commands::reading;
 #[derive(Args, Clone, Debug)]
 #[command(
     after_help = "The file has the fields of objects that this tool reads, command lines and \
-        messages among them; no Secrets, no environment variables.\n\nExit codes: 0 written; 2 \
+        messages among them; no Secrets, and no environment variables except kured's drain \
+        settings.\n\nExit codes: 0 written; 2 \
         usage; 3 the cluster or a file cannot be read, or FILE cannot be written."
 )]
 pub struct SnapshotArgs {

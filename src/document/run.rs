@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use crate::document::codes::Code;
 use crate::document::downtime::{Downtime, clauses};
-use crate::document::finding::{Certainty, Finding, NotAssessed, Verdict};
+use crate::document::finding::{Certainty, Finding, NotAssessed, Severity, Verdict};
 use crate::document::header::Header;
 use crate::document::hindrance::Hindrance;
 use crate::document::outcome::DrainOutcome;
@@ -48,6 +48,9 @@ pub struct DrainerRun {
     /// Size and selector of the whole node pool, if the request named only a part of it.
     #[serde(skip)]
     pub whole_pool: Option<(usize, String)>,
+    /// Whether only protections that expire hold up the run.
+    #[serde(skip)]
+    pub wait_expires: bool,
     /// Pods that fit on no node at the end, as `namespace/name`.
     pub pending: Vec<String>,
     /// Number of additional nodes that those pods need; `null` if more nodes would not help.
@@ -212,7 +215,10 @@ impl DrainerRun {
         };
         // Some pods keep the drainer from starting at all, so its timeout does not apply.
         let begins = self.by.end == "breaks"
-            || !self.findings.iter().any(|finding| finding.code == Code::PodAwaited);
+            || !self.findings.iter().any(|finding| {
+                matches!(finding.code, Code::PodAwaited | Code::DrainRefused)
+                    && finding.severity > Severity::Info
+            });
         let after = match self.by.patience_minutes {
             Some(time) if time > 0 && begins => format!(" after {}", minutes(time)),
             _ => String::new(),
@@ -251,6 +257,10 @@ impl DrainerRun {
                 )
             }
             DrainOutcome::Fails => format!("{who} {}{after}: {why}", verb("fails", "fail")),
+            DrainOutcome::Hangs if self.wait_expires => format!("{who} waits: {why}"),
+            DrainOutcome::Finishes if self.steps.is_empty() => {
+                format!("{who} evicts nothing: {why}")
+            }
             DrainOutcome::Hangs => format!("{who} {}: {why}", verb("never ends", "never end")),
             _ if !self.forced.is_empty() => {
                 let mut pods: Vec<String> = self.forced.iter().map(|pod| pod.pod.clone()).collect();

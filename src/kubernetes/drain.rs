@@ -3,13 +3,17 @@
 //! Follows `k8s.io/kubectl/pkg/drain/filters.go` (`makeFilters`) and
 //! `k8s.io/kubectl/pkg/drain/drain.go`.
 
+mod exception;
+
 use std::time::Duration;
 
 use jiff::Timestamp;
 
-use crate::cluster::objects::{LabelSelector, Pod, Volume};
+use crate::cluster::objects::{LabelSelector, Node, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::selectors;
+
+pub use exception::{Exception, Wait, outlasts_disruption};
 
 /// Number of evictions or deletions that kubectl sends at once. The rest are throttled to five per
 /// second (`k8s.io/client-go/rest/config.go`, DefaultBurst and DefaultQPS).
@@ -40,97 +44,17 @@ pub struct DrainFlags {
     pub in_parallel: bool,
 }
 
-/// A rule by which a drainer other than kubectl exempts pods from eviction.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Exception {
-    /// Karpenter waits for pods annotated `karpenter.sh/do-not-disrupt` to finish
-    /// (kubernetes-sigs/karpenter: `pkg/utils/pod/scheduling.go`, IsDrainable, IsWaitingEviction).
-    DoNotDisrupt,
-    /// Cluster Autoscaler does not remove a node that runs pods it considers unmovable
-    /// (kubernetes-sigs/cluster-autoscaler: `pkg/simulator/drainability/rules`).
-    Movable,
-    /// Only pods that request a GPU are evicted.
-    Accelerated,
-    /// Nothing is evicted. The drainer waits for all pods to finish.
-    All,
-}
-
-impl Exception {
-    /// Returns why the drainer does not evict the pod, or `None` if the rule does not apply.
-    fn exemption_for(self, pod: &Pod) -> Option<Kept> {
-        let annotation = |key: &str| pod.metadata.annotations.text(key);
-        let controller = pod.metadata.controller();
-        if pod.finished() || pod.mirror() {
-            return None;
-        }
-        if self == Self::DoNotDisrupt {
-            let mark = "karpenter.sh/do-not-disrupt";
-            let waits = annotation(mark) == Some("true") && !outlasts_disruption(pod);
-            return waits.then_some(Kept::Awaited(mark));
-        }
-        // The other rules do not apply to DaemonSet pods.
-        if controller.is_some_and(|owner| owner.kind == "DaemonSet") {
-            return None;
-        }
-        match self {
-            Self::Movable => check_movable(pod).err().map(Kept::Awaited),
-            Self::Accelerated => (!requests_gpu(pod)).then_some(Kept::NotSelected),
-            Self::All | Self::DoNotDisrupt => Some(Kept::Awaited("no eviction is sent")),
-        }
-    }
-}
-
-/// Returns whether the pod tolerates Karpenter's disruption taint, in which case it runs until the
-/// instance is terminated (kubernetes-sigs/karpenter: `pkg/utils/pod/scheduling.go`,
-/// ToleratesDisruptedNoScheduleTaint).
-pub fn outlasts_disruption(pod: &Pod) -> bool {
-    pod.spec.tolerations.iter().any(|toleration| {
-        let exists = toleration.operator == "Exists";
-        let key = match toleration.key.as_str() {
-            "" => exists,
-            key => key == "karpenter.sh/disrupted" && (exists || toleration.value.is_empty()),
-        };
-        key && matches!(toleration.effect.as_str(), "" | "NoSchedule")
-    })
-}
-
-/// Fails with the reason if the pod prevents Cluster Autoscaler from removing its node.
-fn check_movable(pod: &Pod) -> Result<(), &'static str> {
-    let annotation = |name: &str| {
-        let key = format!("cluster-autoscaler.kubernetes.io/{name}");
-        pod.metadata.annotations.text(&key).unwrap_or_default()
-    };
-    match annotation("safe-to-evict") {
-        "true" => return Ok(()),
-        "false" => return Err("safe-to-evict=false"),
-        _ => {}
-    }
-    let owner = pod.metadata.controller().ok_or("no controller")?;
-    let known = ["ReplicationController", "ReplicaSet", "StatefulSet", "Job"];
-    if !known.contains(&owner.kind.as_str()) {
-        return Err("the controller is a custom resource");
-    }
-    let exempt = annotation("safe-to-evict-local-volumes");
-    let local = |volume: &Volume| {
-        let on_disk = volume.empty_dir.as_ref().is_some_and(|scratch| scratch.medium != "Memory");
-        (on_disk || volume.host_path.is_some())
-            && !exempt.split(',').any(|name| name == volume.name)
-    };
-    match pod.spec.volumes.iter().any(local) {
-        true => Err("a volume on the node's own disk"),
-        false => Ok(()),
-    }
-}
-
-/// Returns whether any container requests an NVIDIA GPU (NVIDIA/gpu-operator:
-/// `cmd/gpu-operator/main.go`, gpuPodSpecFilter).
-fn requests_gpu(pod: &Pod) -> bool {
-    let resources = pod.spec.containers.iter().map(|container| &container.resources);
-    let mut names = resources.flat_map(|all| all.limits.keys().chain(all.requests.keys()));
-    names.any(|name| name.starts_with("nvidia.com/gpu") || name.starts_with("nvidia.com/mig-"))
-}
-
 impl DrainFlags {
+    /// Returns whether the drainer does not evict the pod, but deletes the machine under it.
+    pub fn ends_with_machine(&self, pod: &Pod) -> bool {
+        self.unlike_kubectl.is_some_and(|exception| exception.ends_with_machine(pod))
+    }
+
+    /// Returns whether the drainer deletes the node without waiting for its pods to terminate.
+    pub fn abandons(&self, node: &Node) -> bool {
+        self.unlike_kubectl.is_some_and(|exception| exception.abandons(node))
+    }
+
     /// Returns the pod's effective grace period: `--grace-period` if set, otherwise its own.
     pub fn grace(&self, pod: &Pod) -> Duration {
         let own = pod.spec.termination_grace_period_seconds.unwrap_or(30);
@@ -160,7 +84,7 @@ impl Default for DrainFlags {
 /// Why a pod is left in place.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kept {
-    /// The pod does not match `--pod-selector`.
+    /// The pod does not match `--pod-selector`, or another drainer's own filter.
     NotSelected,
     /// The pod has been terminating for longer than `--skip-wait-for-delete-timeout`.
     Skipped,
@@ -168,8 +92,8 @@ pub enum Kept {
     DaemonSet,
     /// The pod mirrors a static pod.
     Mirror,
-    /// The drainer waits for the pod to finish without evicting it. Holds the reason.
-    Awaited(&'static str),
+    /// The drainer waits for the pod to finish without evicting it.
+    Awaited(Wait),
 }
 
 /// Why a pod makes kubectl refuse to drain its node.
@@ -250,7 +174,9 @@ pub fn filter(
     if is_skipped(pod, flags, now) {
         return Filtered::Keep(Kept::Skipped);
     }
-    if let Some(kept) = flags.unlike_kubectl.and_then(|exception| exception.exemption_for(pod)) {
+    if let Some(kept) =
+        flags.unlike_kubectl.and_then(|exception| exception.exemption_for(snapshot, pod))
+    {
         return Filtered::Keep(kept);
     }
     let controller = pod.metadata.controller();
@@ -371,45 +297,6 @@ mod tests {
             );
             let read: Pod = serde_saphyr::from_str(&pod).unwrap();
             assert_eq!(filter(&cluster, &read, flags, None), expected, "{pod} {flags:?}");
-        }
-    }
-
-    #[test]
-    fn other_drainers_wait_for_some_pods() {
-        let owned =
-            |kind: &str| format!("ownerReferences: [{{kind: {kind}, name: o, controller: true}}]");
-        let (set, agent, custom) = (owned("ReplicaSet"), owned("DaemonSet"), owned("Cluster"));
-        let marked = |mark: &str, owner: &str| format!("annotations: {{{mark}}}, {owner}");
-        let resting = "karpenter.sh/do-not-disrupt: \"true\"";
-        let movable = "cluster-autoscaler.kubernetes.io/safe-to-evict: \"true\"";
-        let scratch = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: \"a,v\"";
-        let (disk, memory) = (
-            "volumes: [{name: v, emptyDir: {}}]",
-            "volumes: [{name: v, emptyDir: {medium: Memory}}]",
-        );
-        for (exception, metadata, spec, waits) in [
-            (Exception::DoNotDisrupt, set.clone(), "", false),
-            (Exception::DoNotDisrupt, marked(resting, &set), "", true),
-            (Exception::DoNotDisrupt, marked(resting, &agent), "", true),
-            (
-                Exception::DoNotDisrupt,
-                marked(resting, &agent),
-                "tolerations: [{operator: Exists}]",
-                false,
-            ),
-            (Exception::Movable, set.clone(), "", false),
-            (Exception::Movable, String::new(), "", true),
-            (Exception::Movable, custom.clone(), "", true),
-            (Exception::Movable, marked(movable, &custom), "", false),
-            (Exception::Movable, set.clone(), disk, true),
-            (Exception::Movable, set.clone(), memory, false),
-            (Exception::Movable, marked(scratch, &set), disk, false),
-            (Exception::Movable, agent, disk, false),
-        ] {
-            let text = format!("{{metadata: {{name: p, {metadata}}}, spec: {{{spec}}}}}");
-            let pod: Pod = serde_saphyr::from_str(&text).unwrap();
-            let awaited = matches!(exception.exemption_for(&pod), Some(Kept::Awaited(_)));
-            assert_eq!(awaited, waits, "{exception:?} {text}");
         }
     }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
-use crate::catalog::drainers::{self, Drainer, End, Hold};
+use crate::catalog::drainers::{self, End, Hold};
 use crate::checks::assessed::{Request as Asked, header, sort};
 use crate::checks::{finding, object};
 use crate::cluster::objects::{Node, Pod};
@@ -57,7 +57,7 @@ pub fn assess(
     let mut provided: Vec<Provided> = Vec::new();
     for node in snapshot.nodes.seen() {
         let Some(hold) = drainers::at_work(snapshot, node) else { continue };
-        let request = request(node, &hold, asked);
+        let request = request(snapshot, node, &hold, asked);
         let mut drain = preflight::assess(snapshot, found, &request);
         let state = state(snapshot, node, &hold, &drain);
         let known = nodes.iter().filter(|node: &&HeldNode| node.state == HeldState::Stuck).count();
@@ -95,14 +95,14 @@ pub fn assess(
 }
 
 /// Builds the drain request of the controller that is draining this node, or of kubectl by default.
-fn request(node: &Node, hold: &Hold, asked: &Asked) -> Request {
+fn request(snapshot: &Snapshot, node: &Node, hold: &Hold, asked: &Asked) -> Request {
     let drainer = hold.by.and_then(drainers::named).filter(|drainer| drainer.name != "kubectl");
     let mut flag_words =
         vec!["--ignore-daemonsets".to_owned(), "--delete-emptydir-data".to_owned()];
     flag_words.extend(drainer.map(|_| "--force".to_owned()));
     Request {
         nodes: vec![node.metadata.name.clone()],
-        flags: drainer.map_or_else(DrainFlags::default, Drainer::flags),
+        flags: drainer.map_or_else(DrainFlags::default, |by| drainers::drain_flags(by, snapshot)),
         flag_words,
         one_by_one: false,
         later: Vec::new(),

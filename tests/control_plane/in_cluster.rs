@@ -50,7 +50,7 @@ pub fn play(file: &Path, components: &Path) -> Vec<String> {
         let hangs = r#"gpustack_ha_drain_outcome{node="n1",outcome="hangs",certainty="certain"} 1"#;
         let cause = r#"gpustack_ha_drain_cause{node="n1",code="pdb-blocks-drain",namespace="app",object="poddisruptionbudget/ledger"} 1"#;
 
-        examples.metrics(&pod, &[drains]);
+        examples.metrics(&pod, &[drains, &drains.replace("n1", "n3")]);
         examples.budget(2);
         examples.metrics(&pod, &[hangs, cause]);
         examples.assistant("UNSAFE: Draining n1 hangs");

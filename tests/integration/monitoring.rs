@@ -398,3 +398,55 @@ fn the_manifest_grants_what_its_command_needs() {
     assert_eq!(container["image"], image);
     assert_eq!(of_kind(&plan, "Plan")["spec"]["prepare"]["image"], image);
 }
+
+/// Both drainers evict pods without a controller, so a model must not hold them back.
+#[test]
+fn examples_do_not_block_their_drainer_while_a_model_runs() {
+    let folder = tempfile::tempdir().unwrap();
+    let (cluster, metrics) = (folder.path().join("cluster.json"), folder.path().join("drain.prom"));
+    let status =
+        json!({"allocatable": {"pods": "9"}, "conditions": [{"type": "Ready", "status": "True"}]});
+    let items = json!([
+        {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a"}, "status": status},
+        {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "b"}, "status": status},
+        {"apiVersion": "v1", "kind": "Pod",
+            "metadata": {"name": "qwen", "namespace": "ai", "labels": {"runtime.gpustack.ai/workload": "qwen"}},
+            "spec": {"nodeName": "a", "containers": [{"name": "main"}]},
+            "status": {"phase": "Running", "conditions": status["conditions"]}},
+    ]);
+    let list = json!({"apiVersion": "v1", "kind": "List", "items": items});
+    std::fs::write(&cluster, list.to_string()).unwrap();
+    let cluster = cluster.to_str().unwrap();
+
+    let manifest = objects("metrics.yaml");
+    let job = &of_kind(&manifest, "CronJob")["spec"]["jobTemplate"]["spec"]["template"]["spec"];
+    let words = job["containers"][0]["args"].as_array().unwrap().iter().filter_map(Value::as_str);
+    let words: Vec<&str> = words.filter(|word| !word.starts_with("--metrics-to")).collect();
+    assert!(ask(&words, cluster, &["--metrics-to", metrics.to_str().unwrap()]).status.success());
+    let text = std::fs::read_to_string(metrics).unwrap();
+    assert!(text.contains(r#"gpustack_ha_drain_outcome{node="a",outcome="finishes""#), "{text}");
+
+    let script = include_str!("../../examples/in-cluster/cluster-api.sh");
+    let (_, command) = script.split_once("kubectl gpustack-ha ").unwrap();
+    let command = command.split(" <").next().unwrap().replace(r#"--context "$WORKLOAD""#, "");
+    let command = command.replace(r#""$node""#, "a");
+    let output = ask(&Vec::from_iter(command.split_whitespace()), cluster, &[]);
+    assert!(output.status.success(), "{output:?}");
+}
+
+/// node-exporter merges the files of all commands, and drops a series that two of them have.
+#[test]
+fn every_command_delivers_its_own_timestamp() {
+    let folder = tempfile::tempdir().unwrap();
+    let (cluster, metrics) = (folder.path().join("cluster.json"), folder.path().join("a.prom"));
+    let dated = out(&ask(&["snapshot"], TIGHT, &[]))
+        .replace(r#""observedAt": null"#, r#""observedAt": "2026-01-01T00:00:00Z""#);
+    std::fs::write(&cluster, dated).unwrap();
+    for command in [&EACH[..], &["verify"], &["stuck"]] {
+        let words = ["--metrics-to", metrics.to_str().unwrap()];
+        let output = ask(command, cluster.to_str().unwrap(), &words);
+        let text = std::fs::read_to_string(&metrics).unwrap();
+        let series = format!("gpustack_ha_read_timestamp_seconds{{command=\"{}\"}} ", command[0]);
+        assert!(text.contains(&series), "{text}{output:?}");
+    }
+}

@@ -133,7 +133,9 @@ fn drainers() -> String {
         "<!-- Written by `BLESS=1 cargo test --test integration reference::`. -->\n\n# Who drains nodes\n\n\
          What `--by NAME` assumes: the defaults of each drainer, from the sources below. None without public source code was tried. \
          [How to use it](manual.md#other-drainers).\n\n\
-         | `--by` | what | waits | then | pods | new node | old node |\n|---|---|---|---|---|---|---|\n",
+         \"All\" excludes DaemonSet pods and static pods. The row for `kubectl` is for `--ignore-daemonsets --delete-emptydir-data`; \
+         your own flags change it.\n\n\
+         | `--by` | what | waits | then | pods | new node | old node | leaves alone a node with |\n|---|---|---|---|---|---|---|---|\n",
     );
     for drainer in DRAINERS {
         let names = std::iter::once(&drainer.name).chain(drainer.also);
@@ -152,19 +154,21 @@ fn drainers() -> String {
             OldNode::Returns => "returns as it was",
         };
         let pods = pods(drainer);
+        let exclusion =
+            drainer.exclusion.map_or("-".to_owned(), |mark| format!("`{}=true`", mark.key));
         let names = names.join(", ");
         writeln!(
             text,
-            "| {names} | {} | {waits} | {then} | {pods} | {new} | {old} |",
+            "| {names} | {} | {waits} | {then} | {pods} | {new} | {old} | {exclusion} |",
             drainer.title
         )
         .unwrap();
     }
     text.push_str(
-        "\n## Sources\n| `--by` | read from | assumed, because no source says it |\n|---|---|---|\n",
+        "\n## Sources\n| `--by` | read from | assumed where it is not read |\n|---|---|---|\n",
     );
     for drainer in DRAINERS {
-        let (sources, open) = (drainer.sources.join("; "), drainer.open.join("; "));
+        let (sources, open) = (drainer.sources.join("; "), drainer.assumptions().join("; "));
         writeln!(text, "| `{}` | {sources} | {open} |", drainer.name).unwrap();
     }
     text
@@ -192,18 +196,34 @@ fn new_node(drainer: &Drainer) -> &'static str {
 
 fn pods(drainer: &Drainer) -> String {
     let which = match drainer.pods {
-        Pods::All => "as `--force`",
-        Pods::Managed => "as without `--force`",
+        Pods::All => "all",
+        Pods::Controlled => "all that have a controller",
+        Pods::ClusterApi => {
+            "all without the label `cluster.x-k8s.io/drain`: `skip` ends with the machine, `wait-completed` is waited for"
+        }
         Pods::Karpenter => "those of DaemonSets, too; none with `karpenter.sh/do-not-disrupt`",
-        Pods::Movable => "none without a controller, with local data or `safe-to-evict=false`",
-        Pods::Accelerated => "those with a GPU",
-        Pods::Awaited => "none: waits until they finish",
+        Pods::Movable => {
+            "none without a controller, with local data, or `safe-to-evict` set to `false` or `on-completion`"
+        }
+        Pods::Accelerated => "those with a GPU or a resource claim; one of a DaemonSet stops it",
+        Pods::Awaited => "none: waits until those outside its system namespaces finish",
         Pods::Killed => "all of them together",
     };
-    match drainer.order {
-        Order::Together => which.to_owned(),
-        Order::Groups(order) => format!("{which}; in this order: {order}"),
+    let mut parts = vec![which.to_owned()];
+    match (drainer.pod_selector, drainer.limit) {
+        (_, Limit::DaemonSet { .. }) => {
+            parts.push("only those that match its `--drain-pod-selector`".to_owned())
+        }
+        ("", _) => {}
+        (selector, _) => parts.push(format!("only those that match `{selector}`")),
     }
+    parts.extend((!drainer.force).then(|| "one without a controller stops it".to_owned()));
+    parts.extend((!drainer.deletes_empty_dirs).then(|| "one with an emptyDir stops it".to_owned()));
+    parts.extend(drainer.grace_seconds.map(|seconds| format!("each gets {seconds} s to stop")));
+    if let Order::Groups(order) = drainer.order {
+        parts.push(format!("in this order: {order}"));
+    }
+    parts.join("; ")
 }
 
 /// Appends one table of arguments for each help heading.

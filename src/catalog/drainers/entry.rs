@@ -1,7 +1,6 @@
 //! The types that describe a drainer in the catalog.
 
 use crate::document::drained_by::{Afterwards, DrainedBy};
-use crate::kubernetes::drain::{DrainFlags, Exception};
 
 use super::marks::Mark;
 use crate::document::words::minutes;
@@ -25,6 +24,20 @@ pub struct Drainer {
     pub keeps_cordon: bool,
     /// Which pods it evicts.
     pub pods: Pods,
+    /// Whether it evicts pods without a controller. Otherwise one such pod stops the drain.
+    pub force: bool,
+    /// Whether it evicts pods with an emptyDir. Otherwise one such pod stops the drain.
+    pub deletes_empty_dirs: bool,
+    /// The remedy if a pod stops the drain for one of these two reasons.
+    pub if_refused: Option<&'static str>,
+    /// Label selector for the pods that it evicts. Empty selects all.
+    pub pod_selector: &'static str,
+    /// The grace period that it gives every pod, instead of the pod's own.
+    pub grace_seconds: Option<i64>,
+    /// The mark that makes it leave a node alone.
+    pub exclusion: Option<Exclusion>,
+    /// Whether it reboots the node, which stops the pods that it did not select.
+    pub reboots: bool,
     /// The order in which it evicts pods.
     pub order: Order,
     /// Percentage of its nodes that it drains concurrently, with a minimum of one node.
@@ -41,8 +54,10 @@ pub struct Drainer {
     pub says: &'static str,
     /// The drainer's settings to suggest as remedies.
     pub settings: &'static [Setting],
-    /// Assumptions about behavior that neither its documentation nor its source code specifies.
+    /// What the entry assumes: settings that are not read, and undocumented behavior.
     pub open: &'static [&'static str],
+    /// The assumption that applies only if the object in `limit` was not read.
+    pub unread_limit: Option<&'static str>,
     /// The node label that names the node pool.
     pub pool: Option<&'static str>,
     /// Marks that identify the nodes it manages. Any one is sufficient.
@@ -53,6 +68,15 @@ pub struct Drainer {
     pub writes: &'static [&'static str],
     /// The sources for this entry.
     pub sources: &'static [&'static str],
+}
+
+/// A label or annotation of a node that excludes it from a drainer's work if its value is `true`.
+#[derive(Clone, Copy, Debug)]
+pub struct Exclusion {
+    pub key: &'static str,
+    pub is_label: bool,
+    /// What the node misses. `None` if keeping the node leaves no work undone.
+    pub misses: Option<&'static str>,
 }
 
 /// The object that configures a drainer's timeout.
@@ -90,13 +114,15 @@ pub enum End {
     Refuses,
 }
 
-/// Which pods a drainer evicts, relative to `kubectl drain --force`.
+/// Which pods a drainer selects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pods {
     /// All pods except DaemonSet pods and static pods.
     All,
-    /// Like `All`, but a pod without a controller aborts the drain.
-    Managed,
+    /// Like `All`, but it skips pods without a controller.
+    Controlled,
+    /// Like `All`, but it skips or waits for pods with the label `cluster.x-k8s.io/drain`.
+    ClusterApi,
     /// DaemonSet pods too. It waits for pods with `karpenter.sh/do-not-disrupt`.
     Karpenter,
     /// It does not start if a pod has no controller, has local data, or is marked as not evictable.
@@ -164,8 +190,8 @@ pub struct Setting {
 }
 
 impl Drainer {
-    /// The entry for `kubectl drain`, which also provides the defaults for other entries.
-    pub(super) const KUBECTL: Self = Self {
+    /// The defaults for all entries: `kubectl drain --force`.
+    pub(super) const FORCED_KUBECTL: Self = Self {
         name: "kubectl",
         also: &[],
         title: "kubectl drain",
@@ -173,6 +199,13 @@ impl Drainer {
         limit: Limit::Fixed,
         end: End::Never,
         pods: Pods::All,
+        force: true,
+        deletes_empty_dirs: true,
+        if_refused: None,
+        pod_selector: "",
+        grace_seconds: None,
+        exclusion: None,
+        reboots: false,
         order: Order::Together,
         percent_at_once: 0,
         keeps_cordon: false,
@@ -183,6 +216,7 @@ impl Drainer {
         says: "",
         settings: &[],
         open: &[],
+        unread_limit: None,
         pool: None,
         owns: &[],
         busy: &[],
@@ -190,22 +224,9 @@ impl Drainer {
         sources: &["kubernetes/kubectl: `pkg/drain/drain.go`, `pkg/drain/filters.go`"],
     };
 
-    /// Converts the drainer's pod selection into the drain flags that the rules use.
-    pub fn flags(&self) -> DrainFlags {
-        DrainFlags {
-            force: self.pods != Pods::Managed,
-            unlike_kubectl: match self.pods {
-                Pods::All | Pods::Managed | Pods::Killed => None,
-                Pods::Karpenter => Some(Exception::DoNotDisrupt),
-                Pods::Movable => Some(Exception::Movable),
-                Pods::Accelerated => Some(Exception::Accelerated),
-                Pods::Awaited => Some(Exception::All),
-            },
-            // Karpenter ignores pods that are more than a minute past their deletion time
-            // (kubernetes-sigs/karpenter: `pkg/utils/pod/scheduling.go`, IsStuckTerminating).
-            skip_wait_for_delete_timeout: i64::from(self.pods == Pods::Karpenter) * 60,
-            ..DrainFlags::default()
-        }
+    /// Returns everything that a prediction for this drainer assumes.
+    pub fn assumptions(&self) -> Vec<&'static str> {
+        self.unread_limit.into_iter().chain(self.open.iter().copied()).collect()
     }
 
     /// Returns the title with its article capitalized, for the start of a sentence.

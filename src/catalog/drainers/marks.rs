@@ -5,7 +5,7 @@ use jiff::Timestamp;
 use crate::cluster::objects::{Node, Taint};
 use crate::cluster::snapshot::Snapshot;
 
-use super::entry::Drainer;
+use super::entry::{Drainer, Exclusion};
 use super::table::DRAINERS;
 
 /// A condition that associates a node with a drainer.
@@ -71,6 +71,20 @@ impl Mark {
             }
             Self::All(marks) => marks.iter().all(|mark| mark.on(node, snapshot)),
         }
+    }
+}
+
+impl Drainer {
+    /// Returns the drainer's exclusion if the node carries it.
+    pub fn exclusion_of(&self, snapshot: &Snapshot, node: &str) -> Option<Exclusion> {
+        let (exclusion, meta) = (self.exclusion?, &snapshot.nodes.find("", node)?.metadata);
+        let marks = if exclusion.is_label { &meta.labels } else { &meta.annotations };
+        (marks.text(exclusion.key) == Some("true")).then_some(exclusion)
+    }
+
+    /// Returns the nodes that do not carry the drainer's exclusion.
+    pub fn eligible(&self, snapshot: &Snapshot, nodes: &[String]) -> Vec<String> {
+        nodes.iter().filter(|node| self.exclusion_of(snapshot, node).is_none()).cloned().collect()
     }
 }
 

@@ -4,20 +4,23 @@
 //! node ─► owners  ─► its default drainers, such as the cloud provider that created it
 //!      ─► at_work ─► who is draining it now, and since when
 //! name ─► named   ─► the entry for `--by` ─► as_set ─► the entry with the configured timeout
+//!      ─► drain_flags ─► how it selects and removes pods
 //! ```
 //!
 //! To add a drainer, add an entry to `table.rs`, from which `docs/drainers.md` is generated. Each
 //! entry cites its sources. The closed-source drainers were not tested; the `open` field lists what
-//! is assumed where their documentation is silent.
+//! an entry assumes but does not read.
 
 mod entry;
+mod flags;
 mod marks;
 mod patience;
 mod table;
 
-pub use entry::{Demand, Drainer, End, Limit, NewNode, OldNode, Order, Pods, Setting};
+pub use entry::{Demand, Drainer, End, Exclusion, Limit, NewNode, OldNode, Order, Pods, Setting};
+pub use flags::{drain_flags, flag_values};
 pub use marks::{Hold, Mark, at_work, owners};
-pub use patience::{as_set, flag_values, set_in};
+pub use patience::{as_set, set_in};
 pub use table::DRAINERS;
 
 /// Looks up a drainer by name or alias, ignoring case.
@@ -31,6 +34,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::*;
+    use crate::kubernetes::selectors;
 
     #[test]
     fn every_name_is_one_drainer() {
@@ -41,6 +45,7 @@ mod tests {
                 assert_eq!(named(name).unwrap().name, drainer.name);
             }
             assert!(!drainer.sources.is_empty(), "{}: no source", drainer.name);
+            assert!(selectors::parse(drainer.pod_selector).is_ok(), "{}", drainer.name);
             let waits = drainer.patience.is_none();
             assert_eq!(waits, drainer.end == End::Never, "{}: what ends it?", drainer.name);
         }

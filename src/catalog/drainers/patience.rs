@@ -5,10 +5,11 @@ use std::time::Duration;
 
 use crate::cluster::connect::flags::go_duration;
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::{DaemonSet, Node};
+use crate::cluster::objects::Node;
 use crate::cluster::snapshot::{Scope, Snapshot};
 
 use super::entry::{Drainer, End, Limit};
+use super::flags::{daemon_set, flag_values, is_enabled};
 
 const MACHINE: &str = "cluster.x-k8s.io/machine";
 const MACHINE_NAMESPACE: &str = "cluster.x-k8s.io/cluster-namespace";
@@ -21,13 +22,13 @@ pub fn as_set(drainer: &Drainer, snapshot: &Snapshot, nodes: &[String]) -> Drain
     let Some(longest) = limits.as_ref().and_then(|limits| limits.iter().max()) else {
         return *drainer;
     };
-    // The configuration was read, so the assumptions no longer apply.
-    let known = Drainer { open: &[], ..*drainer };
+    // The configuration was read, so the timeout is no longer assumed.
+    let known = Drainer { unread_limit: None, ..*drainer };
     if limits.iter().flatten().any(Duration::is_zero) {
         return known;
     }
     let end = match drainer.limit {
-        Limit::DaemonSet { force, .. } if !flagged(drainer, snapshot, force) => End::Skips,
+        Limit::DaemonSet { force, .. } if !is_enabled(drainer, snapshot, force) => End::Skips,
         _ => End::Breaks,
     };
     Drainer { patience: Some(longest.as_secs().div_ceil(60)), end, settings: &[], ..known }
@@ -67,44 +68,11 @@ fn limit(drainer: &Drainer, snapshot: &Snapshot, node: &Node) -> Option<Duration
                 _ => read(&spec.node_drain_timeout),
             }
         }
-        Limit::DaemonSet { name, flag, .. } => {
-            read(values(set(snapshot, name)?, flag).last().unwrap_or(&""))
+        Limit::DaemonSet { flag, .. } => {
+            daemon_set(drainer, snapshot)?;
+            read(flag_values(drainer, snapshot, flag).last().unwrap_or(&""))
         }
     }
-}
-
-fn set<'s>(snapshot: &'s Snapshot, name: &str) -> Option<&'s DaemonSet> {
-    snapshot.daemon_sets.seen().iter().find(|set| set.metadata.name.contains(name))
-}
-
-fn words(set: &DaemonSet) -> Vec<&str> {
-    let containers = set.spec.template.spec.containers.iter();
-    let words = containers.flat_map(|container| container.command.iter().chain(&container.args));
-    words.map(String::as_str).collect()
-}
-
-/// Returns every value given for a flag, in order.
-fn values<'s>(set: &'s DaemonSet, flag: &str) -> Vec<&'s str> {
-    let words = words(set);
-    let values =
-        words.iter().enumerate().filter_map(|(place, word)| match word.strip_prefix(flag)? {
-            "" => words.get(place + 1).copied(),
-            rest => rest.strip_prefix('='),
-        });
-    values.collect()
-}
-
-/// Returns every value given for a flag in the drainer's DaemonSet, if it has one.
-pub fn flag_values<'s>(drainer: &Drainer, snapshot: &'s Snapshot, flag: &str) -> Vec<&'s str> {
-    let Limit::DaemonSet { name, .. } = drainer.limit else { return Vec::new() };
-    set(snapshot, name).map_or_else(Vec::new, |set| values(set, flag))
-}
-
-fn flagged(drainer: &Drainer, snapshot: &Snapshot, flag: &str) -> bool {
-    let Limit::DaemonSet { name, .. } = drainer.limit else { return false };
-    set(snapshot, name).is_some_and(|set| {
-        words(set).iter().any(|word| *word == flag || *word == format!("{flag}=true"))
-    })
 }
 
 #[cfg(test)]
@@ -113,11 +81,11 @@ mod tests {
     use crate::catalog::drainers::named;
     use crate::kubernetes::testing::snapshot;
 
-    /// Returns the timeout in minutes, the action on timeout, and whether assumptions remain.
+    /// Returns the timeout in minutes, the action on timeout, and whether the timeout is assumed.
     fn set(by: &str, nodes: &[&str], objects: &str) -> (Option<u64>, End, bool) {
         let nodes: Vec<String> = nodes.iter().map(|node| (*node).to_owned()).collect();
         let drainer = as_set(named(by).unwrap(), &snapshot(objects), &nodes);
-        (drainer.patience, drainer.end, !drainer.open.is_empty())
+        (drainer.patience, drainer.end, drainer.unread_limit.is_some())
     }
 
     #[test]
@@ -144,7 +112,7 @@ mod tests {
         assert_eq!(set("karpenter", &["a", "unread"], cluster), (None, End::Never, true));
         assert_eq!(set("karpenter-drift", &["a"], cluster), (Some(60), End::Breaks, false));
         assert_eq!(set("karpenter-drift", &["c"], cluster), (Some(0), End::Skips, false));
-        assert_eq!(set("eks", &["a"], cluster), (Some(15), End::Fails, true));
+        assert_eq!(set("eks", &["a"], cluster), (Some(15), End::Fails, false));
     }
 
     #[test]
@@ -180,6 +148,7 @@ mod tests {
         assert_eq!(kured("--drain-timeout=15m"), (Some(15), End::Skips, false));
         assert_eq!(kured("--drain-timeout, 15m"), (Some(15), End::Skips, false));
         assert_eq!(kured("--drain-timeout=15m, --force-reboot"), (Some(15), End::Breaks, false));
+        assert_eq!(kured("--drain-timeout=1h, --force-reboot=1"), (Some(60), End::Breaks, false));
         assert_eq!(kured("--drain-timeout=0"), (None, End::Never, false));
         let none = "{apiVersion: v1, kind: Node, metadata: {name: a}}";
         assert_eq!(set("kured", &["a"], none), (None, End::Never, true));

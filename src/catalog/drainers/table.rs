@@ -1,10 +1,15 @@
 //! The table of known drainers: node provisioners first, then other in-cluster controllers.
 
-use super::entry::{Demand, Drainer, End, Limit, NewNode, OldNode, Order, Pods, Setting};
+use super::entry::{
+    Demand, Drainer, End, Exclusion, Limit, NewNode, OldNode, Order, Pods, Setting,
+};
 use super::marks::Mark;
 
 /// The assumption about which pods a closed-source drainer evicts.
 const PODS: &str = "it evicts the same pods as kubectl drain --force, all together";
+
+/// The assumption about a cloud's node pool, whose settings are not in the cluster.
+const POOL: &str = "the node pool has the default timeout and surge";
 
 const EKS_PAGE: &str =
     "https://docs.aws.amazon.com/eks/latest/userguide/managed-node-update-behavior.html";
@@ -23,7 +28,7 @@ const EKS: Drainer = Drainer {
         command: "aws eks update-nodegroup-version --cluster-name CLUSTER --nodegroup-name \
             {pool} --force",
     }],
-    open: &[PODS],
+    open: &[PODS, "maxUnavailable is 1"],
     pool: Some("eks.amazonaws.com/nodegroup"),
     owns: &[Mark::Label("eks.amazonaws.com/nodegroup")],
     busy: &[Mark::All(&[
@@ -32,7 +37,7 @@ const EKS: Drainer = Drainer {
     ])],
     writes: &[],
     sources: &[EKS_PAGE],
-    ..Drainer::KUBECTL
+    ..Drainer::FORCED_KUBECTL
 };
 
 const GKE_PAGE: &str =
@@ -50,7 +55,7 @@ const GKE: Drainer = Drainer {
         text: "set how long it waits for PDBs: nodeDrainConfig.pdbTimeoutDuration of the node pool",
         command: "",
     }],
-    open: &[PODS],
+    open: &[PODS, POOL],
     pool: Some("cloud.google.com/gke-nodepool"),
     owns: &[Mark::Label("cloud.google.com/gke-nodepool")],
     writes: &[],
@@ -58,7 +63,7 @@ const GKE: Drainer = Drainer {
         GKE_PAGE,
         "https://docs.cloud.google.com/python/docs/reference/container/latest/google.cloud.container_v1.types.NodePool.NodeDrainConfig",
     ],
-    ..Drainer::KUBECTL
+    ..Drainer::FORCED_KUBECTL
 };
 
 const AKS: Drainer = Drainer {
@@ -75,7 +80,7 @@ const AKS: Drainer = Drainer {
         command: "az aks nodepool update --resource-group GROUP --cluster-name CLUSTER --name \
             {pool} --undrainable-node-behavior Cordon",
     }],
-    open: &[PODS],
+    open: &[PODS, POOL],
     pool: Some("kubernetes.azure.com/agentpool"),
     owns: &[Mark::Label("kubernetes.azure.com/agentpool")],
     busy: &[Mark::LabelIs("kubernetes.azure.com/upgrade-status", &["Quarantined"])],
@@ -83,8 +88,10 @@ const AKS: Drainer = Drainer {
     sources: &[
         "MicrosoftDocs/azure-aks-docs: `articles/aks/upgrade-options.md`, `articles/aks/upgrade-aks-node-pools-rolling.md`",
     ],
-    ..Drainer::KUBECTL
+    ..Drainer::FORCED_KUBECTL
 };
+
+const MACHINE_DRAIN: &str = "no MachineDrainRule or exclude-node-draining annotation applies";
 
 const CLUSTER_API: Drainer = Drainer {
     name: "cluster-api",
@@ -98,7 +105,9 @@ const CLUSTER_API: Drainer = Drainer {
         text: "let it go on after 10 min, in the management cluster",
         command: r#"kubectl --context MANAGEMENT patch machine {machine} -n {namespace} --type=merge -p {"spec":{"deletion":{"nodeDrainTimeoutSeconds":600}}}"#,
     }],
-    open: &["its Machines have no nodeDrainTimeout, as they are mostly in another cluster"],
+    pods: Pods::ClusterApi,
+    open: &[MACHINE_DRAIN, "maxSurge is 1, and a new Machine can be created"],
+    unread_limit: Some("its Machines have no nodeDrainTimeout"),
     owns: &[Mark::Annotation("cluster.x-k8s.io/machine")],
     busy: &[Mark::All(&[
         Mark::Annotation("cluster.x-k8s.io/machine"),
@@ -106,9 +115,9 @@ const CLUSTER_API: Drainer = Drainer {
     ])],
     writes: &[],
     sources: &[
-        "kubernetes-sigs/cluster-api: `core/reconcilers/machine/drain/drain.go`, `core/reconcilers/machine/machine_controller.go`",
+        "kubernetes-sigs/cluster-api: `core/reconcilers/machine/drain/drain.go`, `core/reconcilers/machine/drain/filters.go`, `core/reconcilers/machine/machine_controller.go`",
     ],
-    ..Drainer::KUBECTL
+    ..Drainer::FORCED_KUBECTL
 };
 
 const KARPENTER: Drainer = Drainer {
@@ -124,7 +133,8 @@ const KARPENTER: Drainer = Drainer {
         text: "end the waiting after an hour, for nodes that are made from now on",
         command: r#"kubectl patch nodepool {pool} --type=merge -p {"spec":{"template":{"spec":{"terminationGracePeriod":"1h"}}}}"#,
     }],
-    open: &["its NodePool sets no terminationGracePeriod, which was not read"],
+    open: &["its NodePool can create another node like the old one"],
+    unread_limit: Some("its NodeClaims have no terminationGracePeriod"),
     pool: Some("karpenter.sh/nodepool"),
     owns: &[Mark::Label("karpenter.sh/nodepool"), Mark::Label("karpenter.sh/provisioner-name")],
     busy: &[Mark::Taint("karpenter.sh/disrupted")],
@@ -132,7 +142,7 @@ const KARPENTER: Drainer = Drainer {
     sources: &[
         "kubernetes-sigs/karpenter: `pkg/controllers/node/termination/terminator/terminator.go`, `pkg/utils/pod/scheduling.go`",
     ],
-    ..Drainer::KUBECTL
+    ..Drainer::FORCED_KUBECTL
 };
 
 const KOPS: Drainer = Drainer {
@@ -147,7 +157,10 @@ const KOPS: Drainer = Drainer {
         text: "let it go on after 15 min",
         command: "kops rolling-update cluster --fail-on-drain-error=false --yes",
     }],
-    open: &["the cluster is on AWS; elsewhere the new node comes last"],
+    open: &[
+        "the cluster is on AWS; elsewhere the new node comes last",
+        "--drain-timeout and maxSurge have their defaults",
+    ],
     pool: Some("kops.k8s.io/instancegroup"),
     owns: &[Mark::Label("kops.k8s.io/instancegroup")],
     busy: &[Mark::Taint("kops.k8s.io/scheduled-for-update")],
@@ -155,11 +168,12 @@ const KOPS: Drainer = Drainer {
     sources: &[
         "kubernetes/kops: `pkg/instancegroups/instancegroups.go`, `pkg/instancegroups/settings.go`",
     ],
-    ..Drainer::KUBECTL
+    ..Drainer::FORCED_KUBECTL
 };
 
 const TALOS: Drainer = Drainer {
     name: "talos",
+    open: &["--drain and --drain-timeout have their defaults"],
     title: "talosctl upgrade",
     patience: Some(5),
     end: End::Fails,
@@ -173,7 +187,7 @@ const TALOS: Drainer = Drainer {
     sources: &[
         "siderolabs/talos: `cmd/talosctl/cmd/talos/upgrade.go`; siderolabs/go-kubernetes: `kubernetes/nodedrain`",
     ],
-    ..Drainer::KUBECTL
+    ..Drainer::FORCED_KUBECTL
 };
 
 const HYPERPOD: Drainer = Drainer {
@@ -184,13 +198,61 @@ const HYPERPOD: Drainer = Drainer {
     old_node: OldNode::Wiped,
     says: "the node uncordoned, with its old image",
     settings: &[Setting { text: "have it go on past PDBs: OnDrainTimeout=Force", command: "" }],
-    open: &[PODS],
+    open: &[PODS, "DrainTimeoutInSeconds and OnDrainTimeout have their defaults"],
     owns: &[Mark::LabelIs("sagemaker.amazonaws.com/compute-type", &["hyperpod"])],
     writes: &[],
     sources: &[
         "https://docs.aws.amazon.com/sagemaker/latest/APIReference/API_ClusterDrainPolicy.html",
     ],
-    ..Drainer::KUBECTL
+    ..Drainer::FORCED_KUBECTL
+};
+
+const GPU_OPERATOR: Drainer = Drainer {
+    name: "gpu-operator",
+    title: "a driver upgrade of the GPU operator",
+    patience: Some(5),
+    end: End::Skips,
+    keeps_cordon: true,
+    pods: Pods::Accelerated,
+    force: false,
+    deletes_empty_dirs: false,
+    if_refused: Some(
+        "stop these pods first. Or, unless a DaemonSet owns them, set force and deleteEmptyDir in \
+        driver.upgradePolicy.gpuPodDeletion of the ClusterPolicy (--by gpu-operator-force)",
+    ),
+    exclusion: Some(Exclusion {
+        key: "nvidia.com/gpu-driver-upgrade.skip",
+        is_label: true,
+        misses: Some("it keeps its old driver"),
+    }),
+    open: &["gpuPodDeletion.force, .deleteEmptyDir and drain.enable are off, as by default"],
+    says: "the node's label nvidia.com/gpu-driver-upgrade-state=upgrade-failed; it stays \
+        cordoned",
+    settings: &[Setting {
+        text: "have it retry a failed node, after you have removed the cause",
+        command: "kubectl label node {node} \
+            nvidia.com/gpu-driver-upgrade-state=upgrade-required --overwrite",
+    }],
+    owns: &[Mark::Label("nvidia.com/gpu-driver-upgrade-state")],
+    busy: &[Mark::LabelIs(
+        "nvidia.com/gpu-driver-upgrade-state",
+        &[
+            "cordon-required",
+            "wait-for-jobs-required",
+            "pod-deletion-required",
+            "drain-required",
+            "pod-restart-required",
+            "validation-required",
+            "uncordon-required",
+            "upgrade-failed",
+        ],
+    )],
+    writes: &[],
+    sources: &[
+        "NVIDIA/k8s-operator-libs: `pkg/upgrade/pod_manager.go`, `pkg/upgrade/consts.go`",
+        "NVIDIA/gpu-operator: `deployments/gpu-operator/values.yaml`, `cmd/gpu-operator/main.go`",
+    ],
+    ..Drainer::FORCED_KUBECTL
 };
 
 /// All drainers, in lookup order.
@@ -252,6 +314,16 @@ pub static DRAINERS: &[Drainer] = &[
     },
     AKS,
     CLUSTER_API,
+    Drainer {
+        name: "cluster-api-scale-in",
+        also: &[],
+        title: "a scale-in of Cluster API",
+        new_node: NewNode::None,
+        open: &[MACHINE_DRAIN],
+        owns: &[],
+        busy: &[],
+        ..CLUSTER_API
+    },
     KARPENTER,
     Drainer {
         name: "karpenter-drift",
@@ -261,11 +333,20 @@ pub static DRAINERS: &[Drainer] = &[
         new_node: NewNode::First,
         says: "the node's event DisruptionBlocked",
         settings: &[],
-        open: &[],
+        exclusion: Some(Exclusion {
+            key: "karpenter.sh/do-not-disrupt",
+            is_label: false,
+            misses: Some("it is not replaced before it expires"),
+        }),
+        open: &[
+            "its NodePool allows the disruption now, and can create another node like the old one",
+        ],
         owns: &[],
         busy: &[],
         writes: &[],
-        sources: &["kubernetes-sigs/karpenter: `pkg/controllers/disruption/queue.go`"],
+        sources: &[
+            "kubernetes-sigs/karpenter: `pkg/controllers/disruption/queue.go`, `pkg/controllers/state/statenode.go`",
+        ],
         ..KARPENTER
     },
     KOPS,
@@ -285,6 +366,10 @@ pub static DRAINERS: &[Drainer] = &[
     },
     Drainer {
         name: "gardener",
+        open: &[
+            "machineDrainTimeout and maxSurge have their defaults",
+            "no node has been NotReady for 5 min; it force-deletes the pods of such a node",
+        ],
         title: "a Gardener rollout",
         patience: Some(120),
         end: End::Breaks,
@@ -303,7 +388,7 @@ pub static DRAINERS: &[Drainer] = &[
         owns: &[Mark::Label("worker.gardener.cloud/pool")],
         writes: &[],
         sources: &["gardener/machine-controller-manager: `pkg/util/provider/drain/drain.go`"],
-        ..Drainer::KUBECTL
+        ..Drainer::FORCED_KUBECTL
     },
     Drainer {
         name: "oke",
@@ -317,13 +402,13 @@ pub static DRAINERS: &[Drainer] = &[
             text: "have it go on past PDBs: isForceDeleteAfterGraceDuration of the node pool",
             command: "",
         }],
-        open: &[PODS],
+        open: &[PODS, POOL],
         owns: &[Mark::Label("oke.oraclecloud.com/tenant_agent.version")],
         writes: &[],
         sources: &[
             "https://docs.oracle.com/en-us/iaas/Content/ContEng/Tasks/contengdeletingworkernodes.htm",
         ],
-        ..Drainer::KUBECTL
+        ..Drainer::FORCED_KUBECTL
     },
     Drainer {
         name: "digitalocean",
@@ -341,7 +426,7 @@ pub static DRAINERS: &[Drainer] = &[
             "https://docs.digitalocean.com/products/kubernetes/how-to/upgrade-cluster/",
             "https://github.com/digitalocean/DOKS/issues/13",
         ],
-        ..Drainer::KUBECTL
+        ..Drainer::FORCED_KUBECTL
     },
     Drainer {
         name: "vultr",
@@ -356,7 +441,7 @@ pub static DRAINERS: &[Drainer] = &[
         owns: &[Mark::Label("vke.vultr.com/node-pool")],
         writes: &[],
         sources: &["https://github.com/bluedotimpact/bluedot/pull/2657"],
-        ..Drainer::KUBECTL
+        ..Drainer::FORCED_KUBECTL
     },
     HYPERPOD,
     Drainer {
@@ -368,7 +453,7 @@ pub static DRAINERS: &[Drainer] = &[
         percent_at_once: 100,
         says: "",
         settings: &[],
-        open: &[],
+        open: &["it updates the whole instance group in one batch"],
         owns: &[],
         sources: &[
             "https://docs.aws.amazon.com/sagemaker/latest/dg/sagemaker-hyperpod-eks-operate-cli-command-update-cluster-software.html",
@@ -378,6 +463,7 @@ pub static DRAINERS: &[Drainer] = &[
     Drainer {
         name: "openshift",
         also: &["mco"],
+        open: &["the MachineConfigPool has maxUnavailable 1 and is not paused"],
         title: "OpenShift's machine-config-operator",
         says: "the alert MCCDrainError after 1 h",
         owns: &[Mark::Annotation("machineconfiguration.openshift.io/desiredDrain")],
@@ -387,11 +473,15 @@ pub static DRAINERS: &[Drainer] = &[
         )],
         writes: &["machine-config-controller"],
         sources: &["openshift/machine-config-operator: `pkg/controller/drain/drain_controller.go`"],
-        ..Drainer::KUBECTL
+        ..Drainer::FORCED_KUBECTL
     },
     TALOS,
     Drainer {
         name: "talos-1.12",
+        pods: Pods::Controlled,
+        grace_seconds: Some(60),
+        reboots: true,
+        open: &[],
         title: "an upgrade of Talos up to 1.12",
         end: End::Breaks,
         says: "failed to evict pod, in the machine's log",
@@ -405,30 +495,44 @@ pub static DRAINERS: &[Drainer] = &[
     Drainer {
         name: "rancher",
         title: "a Rancher upgrade",
-        pods: Pods::Managed,
+        force: false,
+        deletes_empty_dirs: false,
+        if_refused: Some(
+            "stop these pods first. Or set force and deleteEmptyDirData in \
+            rkeConfig.upgradeStrategy.workerDrainOptions, if you can lose the pods and their \
+            emptyDir data",
+        ),
         says: "error draining machine",
         settings: &[Setting {
             text: "set rkeConfig.upgradeStrategy.workerDrainOptions, gracePeriod among them: \
                 without it pods are killed immediately",
             command: "",
         }],
-        open: &["it is configured to drain, which it does not do by default"],
+        open: &[
+            "it is configured to drain, which it does not do by default",
+            "force and deleteEmptyDirData are off, as in its API",
+        ],
         owns: &[Mark::Label("rke.cattle.io/machine")],
         writes: &[],
         sources: &["rancher/rancher: `pkg/controllers/capr/machinedrain/machinedrain.go`"],
-        ..Drainer::KUBECTL
+        ..Drainer::FORCED_KUBECTL
     },
     Drainer {
         name: "system-upgrade-controller",
         also: &["suc"],
         title: "system-upgrade-controller",
-        pods: Pods::Managed,
+        force: false,
+        if_refused: Some(
+            "stop these pods first. Or set spec.drain.force of the Plan, if you can lose them",
+        ),
+        pod_selector: "!upgrade.cattle.io/controller",
+        open: &["the Plan has `drain: {}` and concurrency 1"],
         says: "the Plan's event JobFailed every 15 min, and then a new Job for the same node",
         settings: &[Setting { text: "set spec.drain.timeout and .force of the Plan", command: "" }],
         owns: &[Mark::Label("plan.upgrade.cattle.io/")],
         writes: &[],
         sources: &["rancher/system-upgrade-controller: `pkg/upgrade/job/job.go`"],
-        ..Drainer::KUBECTL
+        ..Drainer::FORCED_KUBECTL
     },
     Drainer {
         name: "kured",
@@ -440,12 +544,14 @@ pub static DRAINERS: &[Drainer] = &[
                 the node out",
             command: "",
         }],
-        open: &["it has no --drain-timeout"],
+        reboots: true,
+        open: &["no ConfigMap or Secret sets its KURED_ variables"],
+        unread_limit: Some("it has no --drain-timeout and no --drain-pod-selector"),
         owns: &[Mark::Runs("kured")],
         busy: &[Mark::Annotation("weave.works/kured-reboot-in-progress")],
         writes: &["kured"],
         sources: &["kubereboot/kured: `cmd/kured/main.go`"],
-        ..Drainer::KUBECTL
+        ..Drainer::FORCED_KUBECTL
     },
     Drainer {
         name: "cluster-autoscaler",
@@ -461,14 +567,23 @@ pub static DRAINERS: &[Drainer] = &[
             command: "kubectl annotate node {node} \
                 cluster-autoscaler.kubernetes.io/scale-down-disabled=true",
         }],
-        open: &["its pods ask for less than half of the node, as it takes no other"],
+        exclusion: Some(Exclusion {
+            key: "cluster-autoscaler.kubernetes.io/scale-down-disabled",
+            is_label: false,
+            misses: None,
+        }),
+        open: &[
+            "the node's pods request at most half of it, or it would keep the node",
+            "its --skip-nodes-with flags have their defaults",
+            "pods in kube-system are over an hour old",
+        ],
         owns: &[Mark::Runs("cluster-autoscaler")],
         busy: &[Mark::Taint("ToBeDeletedByClusterAutoscaler")],
         writes: &["cluster-autoscaler"],
         sources: &[
-            "kubernetes-sigs/cluster-autoscaler: `pkg/core/scaledown/actuation/drain.go`, `pkg/simulator/drainability/rules`",
+            "kubernetes-sigs/cluster-autoscaler: `pkg/core/scaledown/actuation/drain.go`, `pkg/core/scaledown/eligibility/eligibility.go`, `pkg/simulator/drainability/rules`",
         ],
-        ..Drainer::KUBECTL
+        ..Drainer::FORCED_KUBECTL
     },
     Drainer {
         name: "node-maintenance-operator",
@@ -480,44 +595,23 @@ pub static DRAINERS: &[Drainer] = &[
         sources: &[
             "medik8s/node-maintenance-operator: `internal/controller/nodemaintenance_controller.go`",
         ],
-        ..Drainer::KUBECTL
+        ..Drainer::FORCED_KUBECTL
     },
+    GPU_OPERATOR,
     Drainer {
-        name: "gpu-operator",
-        title: "a driver upgrade of the GPU operator",
-        patience: Some(5),
-        end: End::Skips,
-        keeps_cordon: true,
-        pods: Pods::Accelerated,
-        says: "the node's label nvidia.com/gpu-driver-upgrade-state=upgrade-failed; it stays \
-            cordoned",
-        settings: &[Setting {
-            text: "have it try the node again",
-            command: "kubectl label node {node} \
-                nvidia.com/gpu-driver-upgrade-state=upgrade-required --overwrite",
-        }],
-        owns: &[Mark::Label("nvidia.com/gpu-driver-upgrade-state")],
-        busy: &[Mark::LabelIs(
-            "nvidia.com/gpu-driver-upgrade-state",
-            &[
-                "cordon-required",
-                "wait-for-jobs-required",
-                "pod-deletion-required",
-                "drain-required",
-                "pod-restart-required",
-                "validation-required",
-                "uncordon-required",
-                "upgrade-failed",
-            ],
-        )],
-        writes: &[],
-        sources: &[
-            "NVIDIA/k8s-operator-libs: `pkg/upgrade/pod_manager.go`, `pkg/upgrade/consts.go`",
-        ],
-        ..Drainer::KUBECTL
+        name: "gpu-operator-force",
+        title: "a forced driver upgrade of the GPU operator",
+        force: true,
+        deletes_empty_dirs: true,
+        if_refused: Some("stop these pods first"),
+        open: &["gpuPodDeletion.force and .deleteEmptyDir are on, and drain.enable is off"],
+        owns: &[],
+        busy: &[],
+        ..GPU_OPERATOR
     },
     Drainer {
         name: "nvsentinel",
+        open: &["its userNamespaces and systemNamespaces have their defaults"],
         title: "NVSentinel",
         pods: Pods::Awaited,
         says: "the node's event AwaitingPodCompletion",
@@ -532,24 +626,29 @@ pub static DRAINERS: &[Drainer] = &[
         )],
         writes: &[],
         sources: &[
-            "NVIDIA/NVSentinel: `docs/configuration/node-drainer.md`, `node-drainer/pkg/evaluator`",
+            "NVIDIA/NVSentinel: `docs/configuration/node-drainer.md`, `distros/kubernetes/nvsentinel/charts/node-drainer/values.yaml`",
         ],
-        ..Drainer::KUBECTL
+        ..Drainer::FORCED_KUBECTL
     },
     Drainer {
         name: "kubespray",
+        grace_seconds: Some(300),
+        open: &["its drain_ variables and serial have their defaults"],
         title: "a Kubespray upgrade",
         percent_at_once: 20,
         patience: Some(24),
         end: End::Fails,
         says: "a failed task of Ansible; the node is uncordoned",
         writes: &[],
-        sources: &["kubernetes-sigs/kubespray: `roles/upgrade/pre-upgrade/defaults/main.yml`"],
-        ..Drainer::KUBECTL
+        sources: &[
+            "kubernetes-sigs/kubespray: `roles/upgrade/pre-upgrade/defaults/main.yml`, `roles/upgrade/pre-upgrade/tasks/main.yml`",
+        ],
+        ..Drainer::FORCED_KUBECTL
     },
     Drainer {
         name: "aws-node-termination-handler",
         also: &["aws-nth"],
+        open: &["its flags have their defaults, and AWS stops the instance after 2 min"],
         title: "aws-node-termination-handler",
         patience: Some(2),
         end: End::Breaks,
@@ -557,7 +656,7 @@ pub static DRAINERS: &[Drainer] = &[
         says: "",
         writes: &[],
         sources: &["aws/aws-node-termination-handler: `pkg/node/node.go`, `pkg/config/config.go`"],
-        ..Drainer::KUBECTL
+        ..Drainer::FORCED_KUBECTL
     },
-    Drainer::KUBECTL,
+    Drainer { force: false, ..Drainer::FORCED_KUBECTL },
 ];

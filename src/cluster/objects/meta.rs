@@ -34,6 +34,7 @@ const ANNOTATIONS: &[&str] = &[
     "etcd.rke2.cattle.io/node-name",
     "cluster-autoscaler.kubernetes.io/safe-to-evict",
     "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes",
+    "cluster-autoscaler.kubernetes.io/scale-down-disabled",
     "cluster.x-k8s.io/cluster-namespace",
     "cluster.x-k8s.io/machine",
     "controller.kubernetes.io/pod-deletion-cost",

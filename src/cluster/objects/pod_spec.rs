@@ -113,6 +113,8 @@ slim! {
         /// Command line, replacing the image's entrypoint.
         command: Shared<Vec<String>>,
         args: Shared<Vec<String>>,
+        /// kured's drain settings. They are read from its DaemonSet, so live pods omit them.
+        env: super::Environment,
         /// Declared ports.
         ports: Shared<Vec<ContainerPort>>,
         /// Requests and limits.

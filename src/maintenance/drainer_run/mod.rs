@@ -6,11 +6,12 @@
 //! deleted or return to service. Otherwise `Drainer::end` decides what happens. The drainer's real
 //! order is unknown, so a node that stops the run could be its first or its last.
 //!
-//! `cluster` adds and removes the nodes, `kured` reads kured's flags, `summary` builds the result,
-//! and `way_out` searches for commands that let the run finish.
+//! `cluster` adds and removes the nodes, `kured` reads kured's flags, `left_alone` reports what the
+//! drainer skips, `summary` builds the result, and `way_out` searches for commands that let the run finish.
 
 mod cluster;
 mod kured;
+mod left_alone;
 mod summary;
 mod way_out;
 
@@ -50,7 +51,9 @@ pub struct Asked<'a> {
 /// Simulates the run.
 pub fn assess(snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> DrainerRun {
     let drainer = &drainers::as_set(asked.drainer, snapshot, &asked.request.nodes);
-    let asked = &Asked { drainer, ..*asked };
+    let flags = drainers::drain_flags(drainer, snapshot);
+    let request = &Request { flags, ..asked.request.clone() };
+    let asked = &Asked { drainer, request, ..*asked };
     let refusing = summary::refusing(snapshot, asked);
     let mut turns = Vec::new();
     let arena = Arena::new();
@@ -59,7 +62,8 @@ pub fn assess(snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> Drai
         let by_default = asked.request.nodes.len() * drainer.percent_at_once / 100;
         let at_once =
             asked.at_once.or(kured::concurrency(asked, snapshot)).unwrap_or(by_default.max(1));
-        turns = asked.request.nodes.chunks(at_once).map(|nodes| run.turn(nodes)).collect();
+        let nodes = drainer.eligible(snapshot, &request.nodes);
+        turns = nodes.chunks(at_once).map(|nodes| run.turn(nodes)).collect();
     }
     let first = turns.iter().position(|turn| turn.end == Some(Certainty::Certain));
     // Check whether the blocking turn would also block if the drainer started with it.
@@ -99,8 +103,12 @@ pub fn each(snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> DrainP
     }
     rows.sort_by_key(|row| Reverse((row.verdict, row.outcome, row.certainty, row.evicted)));
     sort(&mut findings);
+    let configured = drainers::as_set(asked.drainer, snapshot, &asked.request.nodes);
     DrainPreflights {
-        header: header("DrainPreflights", snapshot, found.one()),
+        header: summary::with_assumptions(
+            &configured,
+            header("DrainPreflights", snapshot, found.one()),
+        ),
         flags: Vec::new(),
         verdict: rows.iter().map(|row| row.verdict).max().unwrap_or(Verdict::Safe),
         nodes: rows,
@@ -151,7 +159,7 @@ impl<'a> Run<'a> {
         arena: &'a Arena<Snapshot>,
     ) -> Self {
         let drainer = asked.drainer;
-        let mut flags = drainer.flags();
+        let mut flags = asked.request.flags.clone();
         flags.timeout = drainer
             .patience
             .filter(|minutes| *minutes > 0)

@@ -15,12 +15,12 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Helps, Remedy, Severity, Verdict};
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
-use crate::document::preflight::{DrainResult, EvictionRow, NodeResult, Span};
-
+use crate::document::preflight::{Action, DrainResult, EvictionRow, NodeResult, Span};
 use crate::document::run::{DrainerInfo, DrainerRun, ForcedPod, RunStep, SettingInfo};
 use crate::gpustack::install::Found;
-use crate::kubernetes::drain;
+use crate::kubernetes::drain::{self, Filtered, Kept, Wait};
 use crate::maintenance::drainer_run::cluster::{self, LocalClaim};
+use crate::maintenance::drainer_run::left_alone::{self, ExcludedNode};
 use crate::maintenance::drainer_run::{Asked, Turn, kured};
 use crate::remediation;
 use crate::simulation::before::Before;
@@ -69,7 +69,10 @@ pub(super) fn document(
     let mut findings: Vec<Finding> = Vec::new();
     let mut tally = Tally::default();
     findings.extend(refusing.iter().map(|budget| refusal(drainer, budget)));
+    let excluded = left_alone::excluded_nodes(asked, end.snapshot);
+    findings.extend(excluded.iter().map(|node| node.finding(asked)));
     for turn in &turns {
+        findings.extend(left_alone::stopped_by_reboot(asked, end.snapshot, turn));
         findings.extend(turn.forced.iter().map(ForcedPod::of).map(|pod| forced(drainer, &pod)));
         let counts = |finding: &&Finding| {
             finding.severity > Severity::Info && finding.code != Code::EvictionBypassesBudget
@@ -80,7 +83,9 @@ pub(super) fn document(
         tally.add_unknowns(&turn.document);
     }
     let lost = match drainer.loses_disks() && refusing.is_empty() {
-        true => cluster::local_claims(end.snapshot, &request.nodes),
+        true => {
+            cluster::local_claims(end.snapshot, &drainer.eligible(end.snapshot, &request.nodes))
+        }
         false => BTreeSet::new(),
     };
     findings.extend(lost.iter().map(|claim| lost_data(drainer, claim)));
@@ -96,7 +101,7 @@ pub(super) fn document(
     });
     let verdict = Verdict::of(&findings);
     let stopped: Vec<&Turn> = turns.iter().filter(|turn| turn.end.is_some()).collect();
-    let drain = result(drainer, &turns, &refusing, &findings);
+    let drain = result(drainer, &turns, &refusing, &excluded, &findings);
     let held = !stopped.is_empty() || !refusing.is_empty();
     let held = held || turns.iter().any(|turn| !turn.forced.is_empty());
     let (pending, more_nodes) = match asked.brief {
@@ -109,7 +114,7 @@ pub(super) fn document(
     DrainerRun {
         header: Header {
             provided: tally.provided(verdict),
-            ..with_open(drainer, header("DrainerRun", end.snapshot, end.found.one()))
+            ..with_assumptions(drainer, header("DrainerRun", end.snapshot, end.found.one()))
         },
         by: drainer_info(drainer),
         nodes: request.nodes.clone(),
@@ -129,6 +134,7 @@ pub(super) fn document(
             .and_then(|node| node.metadata.labels.text("node.kubernetes.io/instance-type"))
             .map(str::to_owned),
         whole_pool: whole_pool(asked, end.snapshot),
+        wait_expires: stopped.iter().all(|turn| wait_expires(asked, turn, end.snapshot)),
         pending,
         more_nodes,
         steps: turns.iter().map(step).collect(),
@@ -148,15 +154,28 @@ pub(super) fn document(
     }
 }
 
-/// Adds assumptions about drainer behavior that is neither documented nor visible in the cluster.
-fn with_open(drainer: &Drainer, mut header: Header) -> Header {
-    let supposed = drainer.open.iter().map(|what| Assumed {
-        what: format!("{}: {what}", drainer.title),
-        why: "neither its documentation nor the cluster tells".to_owned(),
+/// Adds what the drainer's entry assumes but does not read.
+pub(super) fn with_assumptions(drainer: &Drainer, mut header: Header) -> Header {
+    let assumptions = drainer.assumptions();
+    header.assumed.extend((!assumptions.is_empty()).then(|| Assumed {
+        what: format!("{}: {}", drainer.title, assumptions.join("; ")),
+        why: "its settings were not read, or its behavior is not documented".to_owned(),
         given: false,
-    });
-    header.assumed.extend(supposed);
+    }));
     header
+}
+
+/// Returns whether every pod that holds up the turn has a protection that expires.
+fn wait_expires(asked: &Asked<'_>, turn: &Turn, snapshot: &Snapshot) -> bool {
+    let rows = turn.document.evictions.iter();
+    let mut held = rows.filter(|row| matches!(row.action, Action::Stuck | Action::Fail)).peekable();
+    held.peek().is_some()
+        && held.all(|row| {
+            let filtered = row.pod_in(snapshot).map(|pod| {
+                drain::filter(snapshot, pod, &asked.request.flags, snapshot.observed_at)
+            });
+            matches!(filtered, Some(Filtered::Keep(Kept::Awaited(Wait::DoNotDisruptUntil(_)))))
+        })
 }
 
 fn step(turn: &Turn) -> RunStep {
@@ -178,6 +197,7 @@ fn result(
     drainer: &Drainer,
     turns: &[Turn],
     refusing: &[&PodDisruptionBudget],
+    excluded: &[ExcludedNode<'_>],
     findings: &[Finding],
 ) -> DrainResult {
     let ends = match drainer.end {
@@ -196,6 +216,7 @@ fn result(
             });
         }
     }
+    per_node.extend(excluded.iter().map(ExcludedNode::result));
     let stops = |certainty| turns.iter().find(|turn| turn.end == Some(certainty));
     let stop = stops(Certainty::Certain).or_else(|| stops(Certainty::Possible));
     let (outcome, certainty, why) = match (refusing.first(), stop) {
@@ -204,6 +225,11 @@ fn result(
         }
         (None, Some(turn)) => {
             (ends, turn.end.unwrap_or(Certainty::Certain), turn.document.drain.why.clone())
+        }
+        (None, None) if turns.is_empty() || excluded.iter().any(ExcludedNode::is_left_behind) => {
+            let first = excluded.first();
+            let outcome = first.map_or(DrainOutcome::Finishes, |node| node.result().outcome);
+            (outcome, Certainty::Certain, first.map(ExcludedNode::reason).unwrap_or_default())
         }
         (None, None) => {
             let why = Finding::deciding(findings).map(|finding| finding.message.clone());
@@ -228,7 +254,8 @@ fn waits(drainer: &Drainer, turns: &[Turn], start: &Snapshot) -> Span {
         true if !drainer.cordons_all => turns.len(),
         _ => least,
     };
-    match turns.iter().any(|turn| turn.end.is_some()) {
+    let waited = |turn: &Turn| turn.document.drain.outcome != DrainOutcome::Refused;
+    match turns.iter().any(|turn| turn.end.is_some() && waited(turn)) {
         true => Span { least: patience, most: patience },
         false => Span { least: patience * count(least), most: patience * count(most) },
     }
@@ -307,7 +334,7 @@ fn lost_data(drainer: &Drainer, claim: &LocalClaim) -> Finding {
         ))
 }
 
-/// Builds the finding for a pod that is deleted despite a PDB or `karpenter.sh/do-not-disrupt`.
+/// Builds the finding for a pod that is deleted despite a PDB, or a mark that protects it.
 fn forced(drainer: &Drainer, pod: &ForcedPod) -> Finding {
     let after = match drainer.waits() {
         Some(time) if drainer.patience != Some(0) => format!(" after {time}"),
@@ -319,11 +346,10 @@ fn forced(drainer: &Drainer, pod: &ForcedPod) -> Finding {
             object("PodDisruptionBudget", &pod.namespace, budget),
             format!("{} is deleted despite PDB {budget}{after}", pod.pod),
         ),
-        // Only Karpenter waits for pods that have no PDB.
         None => (
             Code::PodAwaited,
             object("Pod", &pod.namespace, &pod.pod),
-            format!("{} is deleted{after} despite karpenter.sh/do-not-disrupt", pod.pod),
+            format!("{} is deleted{after}{}", pod.pod, protection(drainer)),
         ),
     };
     finding(code, Severity::Unsafe, Certainty::Certain, about, message)
@@ -331,11 +357,23 @@ fn forced(drainer: &Drainer, pod: &ForcedPod) -> Finding {
         .so(format!("{} does not wait any longer, and goes on", drainer.title))
 }
 
-/// Copies a finding, replacing advice that needs the node back if the drainer deletes the node.
+/// Returns a clause with the mark for which the drainer waits for a pod that has no PDB.
+fn protection(drainer: &Drainer) -> String {
+    match drainer.pods {
+        Pods::Karpenter => format!(" despite {}", Wait::DoNotDisrupt),
+        Pods::ClusterApi => ", before it has finished".to_owned(),
+        _ => String::new(),
+    }
+}
+
+/// Copies a finding, replacing advice that works only for kubectl.
 fn advised(asked: &Asked<'_>, finding: &Finding) -> Finding {
     let mut finding = finding.clone();
     if asked.drainer.old_node == OldNode::Gone && finding.remedy.helps == Helps::After {
         finding.remedy = Remedy::new("add or free a node that can run it");
+    }
+    if let Some(text) = asked.drainer.if_refused.filter(|_| finding.code == Code::DrainRefused) {
+        finding.remedy = Remedy::new(text);
     }
     finding
 }

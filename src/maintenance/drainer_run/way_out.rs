@@ -15,7 +15,6 @@ use crate::document::outcome::DrainOutcome;
 use crate::document::plan::Way;
 use crate::document::run::DrainerRun;
 use crate::gpustack::install::Found;
-use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::eviction;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::maintenance::stuck::without_awaited;
@@ -259,7 +258,6 @@ fn way_past(node: &str, snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_
 fn alone(node: &str, asked: &Asked<'_>) -> Request {
     Request {
         nodes: vec![node.to_owned()],
-        flags: DrainFlags { timeout: None, ..asked.drainer.flags() },
         one_by_one: false,
         by: asked.drainer.in_findings(),
         ..asked.request.clone()

@@ -92,6 +92,9 @@ impl Held {
         }
         let pod = candidate.pod;
         let node = evicted.placement.node(candidate.node).node();
+        if evicted.flags.abandons(node) && !candidate.victim {
+            return Vec::new();
+        }
         let mut deletion_blockers = Vec::new();
         // With a grace period of 0 the API server removes the object without the kubelet, for both
         // deletes and evictions (`pkg/registry/core/pod/storage/eviction.go` passes on the delete

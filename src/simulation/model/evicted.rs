@@ -6,7 +6,7 @@ use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::document::gap::{Class, Gap};
-use crate::kubernetes::drain::{self, DrainFlags, Exception, Filtered, Kept, Refusal};
+use crate::kubernetes::drain::{self, DrainFlags, Filtered, Kept, Refusal};
 use crate::kubernetes::eviction;
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::{self, Owner};
@@ -108,9 +108,7 @@ impl<'a> Evicted<'a> {
     /// Returns whether the pod is removed regardless of its PDBs, because the API server does not
     /// check them or because the pod ends when its machine is shut down.
     pub fn ignores_budgets(&self, candidate: &Candidate<'_>) -> bool {
-        let ends_with_machine = self.flags.unlike_kubectl == Some(Exception::DoNotDisrupt)
-            && drain::outlasts_disruption(candidate.pod);
-        ends_with_machine || eviction::ignores_budgets(candidate.pod)
+        self.flags.ends_with_machine(candidate.pod) || eviction::ignores_budgets(candidate.pod)
     }
 
     /// Returns whether the drain requests the pod's removal, provided that kubectl does not refuse

@@ -21,3 +21,9 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: {name: ledger, namespace: app}
 spec: {minAvailable: 1, selector: {matchLabels: {app: ledger}}}
+---
+# kubectl refuses a pod without a controller, but the drainers of the examples evict it.
+apiVersion: v1
+kind: Pod
+metadata: {name: model, namespace: models}
+spec: {nodeName: n3, containers: [{name: main, image: example}]}

@@ -1,0 +1,132 @@
+//! Reports what a drainer skips: excluded nodes, and pods that stay on a node while it reboots.
+
+use std::collections::BTreeSet;
+
+use crate::catalog::drainers::{Drainer, Exclusion};
+use crate::catalog::operators::{self, Recreation};
+use crate::checks::{finding, object};
+use crate::cluster::objects::Pod;
+use crate::cluster::snapshot::Snapshot;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::outcome::DrainOutcome;
+use crate::document::preflight::NodeResult;
+use crate::kubernetes::drain::{self, DrainFlags, Filtered, Kept};
+use crate::kubernetes::workloads;
+
+use super::{Asked, Turn};
+
+/// A requested node that carries the drainer's exclusion.
+pub(super) struct ExcludedNode<'a> {
+    name: &'a str,
+    exclusion: Exclusion,
+}
+
+pub(super) fn excluded_nodes<'a>(asked: &Asked<'a>, snapshot: &Snapshot) -> Vec<ExcludedNode<'a>> {
+    let nodes = asked.request.nodes.iter().filter_map(|name| {
+        Some(ExcludedNode { name, exclusion: asked.drainer.exclusion_of(snapshot, name)? })
+    });
+    nodes.collect()
+}
+
+impl ExcludedNode<'_> {
+    pub(super) fn reason(&self) -> String {
+        let kind = if self.exclusion.is_label { "label" } else { "annotation" };
+        format!("{} has the {kind} {}=true", self.name, self.exclusion.key)
+    }
+
+    /// Returns whether skipping the node leaves a part of the drainer's work undone.
+    pub(super) fn is_left_behind(&self) -> bool {
+        self.exclusion.misses.is_some()
+    }
+
+    pub(super) fn result(&self) -> NodeResult {
+        NodeResult {
+            node: self.name.to_owned(),
+            outcome: if self.is_left_behind() {
+                DrainOutcome::Fails
+            } else {
+                DrainOutcome::Finishes
+            },
+            certainty: Certainty::Certain,
+            why: Some(self.reason()),
+        }
+    }
+
+    pub(super) fn finding(&self, asked: &Asked<'_>) -> Finding {
+        let severity = if self.is_left_behind() { Severity::AtRisk } else { Severity::Info };
+        let verb = if self.exclusion.is_label { "label" } else { "annotate" };
+        let removal = format!("{}-", self.exclusion.key);
+        let about = object("Node", "", self.name);
+        finding(Code::DrainRefused, severity, Certainty::Certain, about, self.reason())
+            .on(self.name)
+            .fact(format!("{} evicts nothing from such a node", asked.drainer.title))
+            .so(self.exclusion.misses.unwrap_or("the node and its pods keep running"))
+            .fix(
+                Remedy::new("if the node may be drained, remove the mark and check again:")
+                    .command(asked.request.kubectl.line([verb, "node", self.name, &removal])),
+            )
+    }
+}
+
+/// Reports the workloads whose only Ready pods are not selected by the drain, and so stop with the
+/// reboot. `snapshot` is the cluster before the run, since such pods never move.
+pub(super) fn stopped_by_reboot(
+    asked: &Asked<'_>,
+    snapshot: &Snapshot,
+    turn: &Turn,
+) -> Vec<Finding> {
+    if !asked.drainer.reboots || turn.end == Some(Certainty::Certain) {
+        return Vec::new();
+    }
+    let flags = &asked.request.flags;
+    let pods = turn.nodes.iter().flat_map(|node| snapshot.pods.seen_on(node));
+    let mut seen = BTreeSet::new();
+    pods.filter(|pod| pod.ready() && is_skipped(snapshot, pod, flags))
+        .filter(|pod| !belongs_to_its_node(snapshot, pod))
+        .filter(|pod| workloads::key(snapshot, pod).is_none_or(|key| seen.insert(key)))
+        .filter(|pod| !has_ready_replica_outside(snapshot, pod, &turn.nodes))
+        .map(|pod| reboot_finding(asked.drainer, snapshot, pod))
+        .collect()
+}
+
+fn is_skipped(snapshot: &Snapshot, pod: &Pod, flags: &DrainFlags) -> bool {
+    drain::filter(snapshot, pod, flags, snapshot.observed_at) == Filtered::Keep(Kept::NotSelected)
+}
+
+/// Returns whether the pod serves only its own node, so that stopping with it is no outage.
+fn belongs_to_its_node(snapshot: &Snapshot, pod: &Pod) -> bool {
+    pod.mirror()
+        || pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet")
+        || operators::of_pod(snapshot, pod).is_some_and(|info| {
+            matches!(info.recreation(), Recreation::SameNode | Recreation::AfterUncordon)
+        })
+}
+
+fn has_ready_replica_outside(snapshot: &Snapshot, pod: &Pod, nodes: &[String]) -> bool {
+    let Some(key) = workloads::key(snapshot, pod) else { return false };
+    snapshot.pods.seen_in(&pod.metadata.namespace).any(|other| {
+        other.ready()
+            && !other.metadata.terminating()
+            && other.node().is_some_and(|name| nodes.iter().all(|node| node != name))
+            && workloads::key(snapshot, other).as_ref() == Some(&key)
+    })
+}
+
+fn reboot_finding(drainer: &Drainer, snapshot: &Snapshot, pod: &Pod) -> Finding {
+    let ((namespace, name), node) = (pod.key(), pod.node().unwrap_or_default());
+    let (about, message) = match workloads::key(snapshot, pod) {
+        Some(key) => (
+            object(&key.kind, namespace, &key.name),
+            format!("{} has no Ready pod while {node} reboots", key.name),
+        ),
+        None => {
+            (object("Pod", namespace, name), format!("pod {name} is down while {node} reboots"))
+        }
+    };
+    finding(Code::SingleReplica, Severity::AtRisk, Certainty::Certain, about, message)
+        .on(node)
+        .fact(format!("{} does not evict pod {name}, so no PDB protects it", drainer.title))
+        .so(format!("the pod stops with the reboot, and starts again when {node} is Ready"))
+        .fix(Remedy::new("run a replica on another node, or reboot when an outage is acceptable"))
+}
