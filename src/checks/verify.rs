@@ -129,6 +129,7 @@ pub fn assess(
         survives_any_node,
         survives,
         checks,
+        components: where_they_are.components.clone(),
         findings,
         not_assessed: not_assessed.into_iter().collect(),
     }

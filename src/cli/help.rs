@@ -10,12 +10,12 @@ use super::Cli;
 const COLUMNS: usize = 80;
 
 /// Command groups in the top-level help. Commands not listed here appear under "More".
-const GROUPS: [(&str, &[&str]); 2] = [
-    (
-        "Before a drain",
-        &["drain-preflight", "drain-plan", "verify", "placement", "values", "explain"],
-    ),
-    ("Work on nodes", &["drain", "failover-drill"]),
+const GROUPS: [(&str, &[&str]); 5] = [
+    ("Before a change", &["drain-preflight", "drain-plan"]),
+    ("During maintenance", &["drain", "stuck", "failover-drill"]),
+    ("The current state", &["verify", "placement", "pdb", "leases", "control-plane", "gpu"]),
+    ("GPUStack's values", &["values"]),
+    ("Integration", &["snapshot", "mcp", "completion"]),
 ];
 
 const EXAMPLES: &str = "\
@@ -111,11 +111,13 @@ pub fn command() -> Command {
     }
     let grouped = |name: &str| GROUPS.iter().any(|(_, names)| names.contains(&name));
     let commands = command.get_subcommands().filter(|command| !command.is_hide_set());
-    let others: Vec<&str> = commands.map(Command::get_name).filter(|name| !grouped(name)).collect();
-    let [before, work] = GROUPS;
+    // The last lines explain `help`.
+    let others = commands.map(Command::get_name).filter(|name| !grouped(name) && *name != "help");
+    let others = Vec::from_iter(others);
     text.push_str(&format!("\n{EXAMPLES}"));
-    push_group(&mut text, &command, before);
-    push_group(&mut text, &command, work);
+    for group in GROUPS {
+        push_group(&mut text, &command, group);
+    }
     push_group(&mut text, &command, ("More", &others));
     text.push_str(&format!("\n{REST}"));
     let command = Cli::command().mut_args(|arg| arg.hide_short_help(true));
@@ -167,7 +169,7 @@ mod tests {
         let text = command().render_help().to_string();
         let first: Vec<&str> = text.lines().skip(4).take(4).collect();
         assert!(
-            first[2] == "Before a drain:" && first[3].starts_with("  drain-preflight "),
+            first[2] == "Before a change:" && first[3].starts_with("  drain-preflight "),
             "{text}"
         );
     }

@@ -43,9 +43,9 @@ pub enum Command {
     /// A question.
     #[command(flatten)]
     Question(Asked),
-    /// Run kubectl drain after a preflight and a prompt, and stop it if it goes wrong
+    /// Run kubectl drain after a preflight, and stop it on trouble
     Drain(drain::DrainArgs),
-    /// Test a failover: drain the leader's node and time the takeover
+    /// Drain the leader's node, and time the failover
     FailoverDrill(failover_drill::DrillArgs),
     /// Check Helm values for GPUStack's operator, or write them
     Values(values::ValuesArgs),

@@ -1,7 +1,7 @@
 //! A status line on the terminal for slow operations.
 
 use std::io::{self, IsTerminal, Write};
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::thread::{self, JoinHandle};
@@ -20,9 +20,12 @@ const CLEAR: &str = "\r\u{1b}[K";
 
 static ENABLED: AtomicBool = AtomicBool::new(false);
 static DRAWN: Mutex<bool> = Mutex::new(false);
+static NEXT_ID: AtomicU64 = AtomicU64::new(0);
+/// The ids of the live guards, oldest first.
+static ACTIVE: Mutex<Vec<u64>> = Mutex::new(Vec::new());
 
 /// A guard that shows a status line until it is dropped. The line appears after one second, and
-/// only if standard error is a terminal.
+/// only if standard error is a terminal. If guards are nested, the newest one is shown.
 #[derive(Debug)]
 #[must_use]
 pub struct Progress {
@@ -51,10 +54,13 @@ impl Progress {
         }
         let what = what.into();
         let (stop, stopped) = mpsc::channel();
-        Self {
-            stop: Some(stop),
-            thread: thread::Builder::new().spawn(move || draw(&what, since, &stopped)).ok(),
+        let id = NEXT_ID.fetch_add(1, Ordering::Relaxed);
+        active().push(id);
+        let thread = thread::Builder::new().spawn(move || draw(id, &what, since, &stopped)).ok();
+        if thread.is_none() {
+            active().retain(|other| *other != id);
         }
+        Self { stop: Some(stop), thread }
     }
 }
 
@@ -68,17 +74,25 @@ impl Drop for Progress {
     }
 }
 
-fn draw(what: &str, since: Instant, stopped: &mpsc::Receiver<()>) {
+fn draw(id: u64, what: &str, since: Instant, stopped: &mpsc::Receiver<()>) {
     let mut pause = INITIAL_DELAY.saturating_sub(since.elapsed());
     while stopped.recv_timeout(pause) == Err(RecvTimeoutError::Timeout) {
+        pause = REDRAW_INTERVAL;
+        if active().last() != Some(&id) {
+            continue;
+        }
         signals::listen(Signal::Interrupt);
         let mut drawn = drawn();
         let line = line(what, since.elapsed(), columns());
         let mut out = io::stderr().lock();
         *drawn = write!(out, "{CLEAR}{line}").and_then(|()| out.flush()).is_ok();
-        pause = REDRAW_INTERVAL;
     }
+    active().retain(|other| *other != id);
     clear(&mut drawn());
+}
+
+fn active() -> MutexGuard<'static, Vec<u64>> {
+    ACTIVE.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 fn drawn() -> MutexGuard<'static, bool> {

@@ -9,6 +9,7 @@ use tokio::time::timeout;
 use crate::catalog::drainers::Drainer;
 use crate::checks::assessed;
 use crate::checks::drain::preflight::{self, Request};
+use crate::checks::standing::facts::zone;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::LabelSelector;
@@ -311,7 +312,7 @@ impl Question for DrainPreflightArgs {
             namespace: asked.namespace.clone(),
             nodes,
         };
-        let _working = Progress::new("playing the drain", Instant::now());
+        let _working = Progress::new("simulating the drain", Instant::now());
         let other = by::other(self.by);
         let asked =
             other.map(|drainer| Asked { drainer, request: &request, at_once: None, brief: false });
@@ -320,13 +321,16 @@ impl Question for DrainPreflightArgs {
             let verdict = document.verdict;
             (Answered::Run(Box::new(document)), verdict)
         } else if self.each {
-            let document = match &asked {
+            let mut document = match &asked {
                 Some(asked) => drainer_run::each(snapshot, found, asked),
                 None => DrainPreflights {
                     other_drainers: by::others(snapshot, found, &request, self.by),
                     ..each::assess(snapshot, found, &request)
                 },
             };
+            for row in &mut document.nodes {
+                row.zone = snapshot.nodes.find("", &row.node).and_then(zone).map(str::to_owned);
+            }
             let verdict = document.verdict;
             (Answered::Each(Box::new(document)), verdict)
         } else {

@@ -77,7 +77,7 @@ impl Question for StuckArgs {
             let hint = format!("capture them, too: {}", files::capture_command(&files::MOST));
             Failure::unreadable(format!("cannot tell who is drained: {missing}"), Some(hint))
         })?;
-        let _working = Progress::new("playing the drains", Instant::now());
+        let _working = Progress::new("simulating the drains", Instant::now());
         let document = stuck::assess(snapshot, found, request, |drain, request| {
             remediation::add(drain, snapshot, found, request);
         });

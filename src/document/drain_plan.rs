@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use crate::document::codes::Code;
+use crate::document::downtime::Downtime;
 use crate::document::finding::{Finding, NotAssessed, ObjectRef, Remedy, Verdict};
 use crate::document::header::Header;
 use crate::document::plan::Way;
@@ -67,6 +68,9 @@ pub struct PlanStep {
     pub pending_pods: Span,
     /// Names of the Leases whose leader changes.
     pub leaders: Vec<String>,
+    /// Workloads that have no Ready pod at some point of the step.
+    #[serde(skip)]
+    pub down: Vec<Downtime>,
     /// Workloads that must recover before the next step.
     pub wait_for: Vec<Back>,
     /// GPUStack models served from these nodes; absent if there are none.

@@ -46,6 +46,9 @@ pub struct DrainPreflights {
 pub struct NodePreflight {
     /// Name of the node.
     pub node: String,
+    /// Zone of the node, if it has one.
+    #[serde(skip)]
+    pub zone: Option<String>,
     /// Verdict for this node.
     pub verdict: Verdict,
     /// Whether the verdict excludes findings that the user accepted.
@@ -105,6 +108,7 @@ impl NodePreflight {
         }
         Self {
             node: node.to_owned(),
+            zone: None,
             verdict: Verdict::of(findings),
             accepted: accepted(findings).next().is_some(),
             outcome: drain.outcome,

@@ -401,8 +401,10 @@ pub struct NodeLoad {
     pub resource: &'static str,
     /// Percentage before the drain.
     pub before: i64,
-    /// Percentage once the cluster has settled.
+    /// Upper bound of the percentage once the cluster has settled.
     pub after: i64,
+    /// Lower and upper bound of that percentage. The scheduler's choices decide the actual value.
+    pub after_range: Span,
 }
 
 /// The state of the cluster after the drain and before any uncordon.
@@ -458,7 +460,8 @@ pub struct DrainPreflight {
     /// replica.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub moving: Vec<MovingStep>,
-    /// The load of each node before and after the drain; empty for more than 100 nodes.
+    /// The load of each node before and after the drain; empty for more than 100 nodes, and if
+    /// each node is uncordoned before the next is drained.
     pub node_loads: Vec<NodeLoad>,
     /// The state of the cluster after the drain.
     pub after: After,

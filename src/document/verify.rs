@@ -5,6 +5,7 @@ use serde::Serialize;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, NotAssessed, Verdict};
 use crate::document::header::Header;
+use crate::document::placement::ComponentPlacement;
 
 /// The high-availability checks of an installation.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -21,6 +22,9 @@ pub struct Verification {
     pub survives: String,
     /// The checks, grouped by component.
     pub checks: Vec<Check>,
+    /// Where the replicas run.
+    #[serde(skip)]
+    pub components: Vec<ComponentPlacement>,
     /// Findings, worst first.
     pub findings: Vec<Finding>,
     /// Checks that could not be made.

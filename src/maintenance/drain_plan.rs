@@ -18,6 +18,7 @@ use crate::checks::object;
 use crate::cluster::objects::{Lease, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
+use crate::document::downtime::Downtime;
 use crate::document::drain_plan::{
     Apart, AtMost, Back, Baseline, BlockedNode, DrainPlan, Moves, PlanStep,
 };
@@ -220,6 +221,7 @@ impl Planner<'_> {
             moves: document.leaving().filter(|row| !ended(row)).count(),
             pending_pods: document.after.pending_pods,
             leaders: document.leaders.iter().map(|leader| leader.lease.clone()).collect(),
+            down: document.losses.iter().filter(|it| it.is_down()).map(Downtime::of).collect(),
             wait_for: wait_for.collect(),
             models: document.models.iter().map(|row| row.model.clone()).collect(),
             model_loads: document.models.iter().map(|row| row.loads).sum(),

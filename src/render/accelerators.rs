@@ -29,19 +29,22 @@ impl view::Rows for Accelerators {
         }
     }
 
-    fn show(doc: &AcceleratorStatus, page: &mut Page, _wide: bool) {
+    fn show(doc: &AcceleratorStatus, page: &mut Page, wide: bool) {
         let mut table = Table::new(
             &[
                 "NODE",
-                "FREE",
                 "WORKLOAD",
+                "FITS ELSEWHERE",
+                "FREE",
                 "PODS",
                 "REQUESTS",
-                "FITS ELSEWHERE",
                 "IF THE NODE FAILS",
             ],
-            6,
+            3,
         );
+        if !wide {
+            table = table.optional(&["PODS", "IF THE NODE FAILS", "REQUESTS"]);
+        }
         for node in &doc.nodes {
             let free: Vec<String> = node
                 .resources
@@ -62,7 +65,7 @@ impl view::Rows for Accelerators {
             };
             if node.workloads.is_empty() {
                 table.push(
-                    [&node.node, &free, "", "", "", "", ""]
+                    [&node.node, "", "", &free, "", "", ""]
                         .map(|text: &str| Cell::new(text))
                         .to_vec(),
                     vec![],
@@ -79,7 +82,6 @@ impl view::Rows for Accelerators {
                 table.push(
                     vec![
                         Cell::new(&node.node),
-                        Cell::new(&free),
                         Cell::new(match &workload.model {
                             Some(model) => format!("model {model} ({})", workload.namespace),
                             None => format!(
@@ -89,9 +91,10 @@ impl view::Rows for Accelerators {
                                 workload.namespace
                             ),
                         }),
+                        Cell::new(workload.room_elsewhere).tinted(tint),
+                        Cell::new(&free),
                         Cell::new(workload.pods.to_string()),
                         Cell::new(asks.join(", ")),
-                        Cell::new(workload.room_elsewhere).tinted(tint),
                         Cell::new(&workload.ends),
                     ],
                     vec![],

@@ -66,11 +66,12 @@ fn lines(block: &Block) -> Vec<String> {
             items.iter().filter(counts).filter_map(finding).collect()
         }
         Block::Table(table) => rows(table),
+        Block::Grid { list, .. } => list.iter().flat_map(lines).collect(),
         Block::Prose(prose) => vec![labelled(prose)],
         Block::Command { label, command } if label.is_empty() => vec![command.clone()],
         Block::Command { label, command } => vec![format!("{label}: {command}")],
         Block::Manual(text) => text.lines().map(str::to_owned).collect(),
-        Block::Task(_) | Block::Ticket(_) | Block::Loads(_) => Vec::new(),
+        Block::Task(_) | Block::Ticket(_) => Vec::new(),
     }
 }
 

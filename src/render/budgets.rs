@@ -55,6 +55,9 @@ fn budgets(doc: &BudgetStatus, wide: bool) -> Table {
         headers.insert(0, "NAMESPACE");
     }
     let mut table = Table::new(&headers, if namespaces { 2 } else { 1 });
+    if !wide {
+        table = table.optional(&["GUARDS", "REQUIRED", "HEALTHY"]);
+    }
     for budget in &doc.budgets {
         let guards = if wide { budget.guards.join(", ") } else { some_of(&budget.guards, NAMED) };
         let ever = match budget.can_ever_allow {

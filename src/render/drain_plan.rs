@@ -23,6 +23,7 @@ impl Report for DrainPlan {
         let mut page = Page::new("Drain plan");
         let headline = headline(self);
         let said = headline.text.clone();
+        page.picture = wide.then(|| super::pictures::steps::picture(self)).flatten();
         page.section("", [headline.into()]);
         page.section("Steps", [steps(self).into()]);
         let tasks = self.steps.iter().flat_map(|step| {
@@ -99,16 +100,19 @@ impl Report for DrainPlan {
 
 /// Returns the commands of a step: up to the drain, and after the work.
 fn step_commands(step: &PlanStep) -> Vec<Block> {
-    let mut blocks = match &step.plan {
-        Some(plan) => {
-            let after = plan.after.iter().map(|command| ways::command(command.to_string()));
-            ways::chained(&plan.before, Some(&plan.drain_command))
-                .into_iter()
-                .chain(after)
-                .collect()
+    let (mut blocks, after) = match &step.plan {
+        Some(plan) => (
+            ways::chained(&plan.before, Some(&plan.drain_command)),
+            Vec::from_iter(plan.after.iter().map(|command| ways::command(command.to_string()))),
+        ),
+        None => {
+            let mut commands = step.commands.iter().map(ways::command);
+            (Vec::from_iter(commands.next()), commands.collect())
         }
-        None => Vec::from_iter(step.commands.iter().map(ways::command)),
     };
+    // The uncordon must not be copied together with the drain.
+    blocks.push(Prose::text("After the work:").into());
+    blocks.extend(after);
     blocks.extend(step.waits.iter().map(ways::command));
     blocks
 }

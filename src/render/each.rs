@@ -19,6 +19,7 @@ use crate::render::table::{Cell, Table};
 impl Report for DrainPreflights {
     fn page(&self, wide: bool) -> Page {
         let mut page = Page::new("Drain of each node");
+        page.picture = wide.then(|| super::pictures::tiles::picture(self)).flatten();
         page.section("", [headline(self, wide).into()]);
         page.section("Nodes", nodes(self, wide));
         if wide {

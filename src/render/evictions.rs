@@ -41,6 +41,9 @@ pub fn blocks(doc: &DrainPreflight, said: &str, rows: usize, wide: bool) -> Vec<
     }
     let columns = Columns::of(doc, wide);
     let mut table = Table::new(&columns.headers(), columns.fixed());
+    if !wide && groups.iter().all(|group| group[0].action.goes()) {
+        table = table.optional(&["PDB"]);
+    }
     for group in &groups {
         let below = Vec::from_iter(replacement_reasons(doc, &group[0].replacement, said, wide));
         table.push_sharing(columns.cells(group, group[0], wide), below);

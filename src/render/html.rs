@@ -3,24 +3,34 @@
 
 use std::io::{self, Write};
 
-use crate::document::preflight::NodeLoad;
-use crate::render::page::{Block, Headline, Item, Page, Prose};
-use crate::render::style::{Style, Tint};
-use crate::render::table::Table;
+use crate::document::finding::{Helps, Severity};
+use crate::document::words::counted;
+use crate::render::markup::{Markup, class};
+use crate::render::page::{self, Block, Headline, Item, Page, Prose, Section};
+use crate::render::style::Style;
+use crate::render::table::{NONE, Table};
 use crate::render::terminal::{headline_tint, severity_tint};
 use crate::text::manual::{Part, parts};
-use crate::text::{harmless, shell};
+use crate::text::{shell, wrap_command};
 
-/// The stylesheet. It is inlined, so the page loads no external resources.
-const CSS: &str = include_str!("page.css");
+/// The stylesheets. They are inlined, so the page loads no external resources.
+const CSS: &str = concat!(include_str!("page.css"), include_str!("pictures/pictures.css"));
+
+/// Width at which a command continues on the next line.
+const COMMAND_WIDTH: usize = 120;
+/// Maximum number of rows in a table that starts expanded.
+const MAX_OPEN_ROWS: usize = 25;
+/// Number of findings with the same code that are shown before the rest are collapsed.
+const MAX_OPEN_FINDINGS: usize = 3;
 
 /// Writes the page as an HTML document.
 ///
 /// # Errors
 /// Fails if writing to `out` fails.
 pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> {
-    let mut html = Html { style, out };
-    let title = html.text(&page.title);
+    let markup = Markup { ascii: style.ascii };
+    let mut html = Html { markup, headers: style.headers, out };
+    let title = markup.text(&page.title);
     write!(
         html.out,
         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<meta \
@@ -28,76 +38,84 @@ pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> 
             'unsafe-inline'\">\n<meta name=\"viewport\" content=\"width=device-width, \
             initial-scale=1\">\n<title>{title}</title>\n<style>\n{CSS}</style>\n</head>\n<body>\n<h1>{title}</h1>\n"
     )?;
+    let mut picture = page.picture.as_ref();
+    let page = Page { sections: findings_first(&page.sections), ..Page::default() };
     for (section, heading) in page.headed() {
         writeln!(html.out, "<section>")?;
         if let Some(heading) = heading {
             writeln!(html.out, "<h2>{heading}</h2>")?;
         }
-        section.blocks.iter().try_for_each(|block| html.block(block))?;
+        html.blocks(&section.blocks)?;
         writeln!(html.out, "</section>")?;
+        if let Some(picture) = picture.take() {
+            writeln!(html.out, "<section class=\"picture\">\n{}</section>", picture.html(markup))?;
+        }
     }
     writeln!(html.out, "</body>\n</html>")
 }
 
+/// Puts problems first: findings move above the tables, and checklists to the end.
+fn findings_first(sections: &[Section]) -> Vec<Section> {
+    let mut sections = sections.to_vec();
+    let first_with =
+        |is: fn(&Block) -> bool| sections.iter().position(|section| section.blocks.iter().any(is));
+    let table = first_with(|block| matches!(block, Block::Table(_)));
+    let findings = first_with(|block| matches!(block, Block::Findings(_)));
+    if let (Some(table), Some(findings)) = (table, findings)
+        && table < findings
+    {
+        sections[table..=findings].rotate_right(1);
+    }
+    sections.sort_by_key(|section| matches!(section.blocks.as_slice(), [Block::Ticket(_)]));
+    sections
+}
+
 struct Html<'a> {
-    style: &'a Style,
+    markup: Markup,
+    /// Whether tables have a header row.
+    headers: bool,
     out: &'a mut dyn Write,
 }
 
 impl Html<'_> {
     fn text(&self, text: &str) -> String {
-        escaped(text, self.style.ascii)
+        self.markup.text(text)
     }
 
-    fn block(&mut self, block: &Block) -> io::Result<()> {
+    fn blocks(&mut self, blocks: &[Block]) -> io::Result<()> {
+        page::paragraphs(blocks).try_for_each(|paragraph| self.paragraph(paragraph))
+    }
+
+    fn paragraph(&mut self, paragraph: &[Block]) -> io::Result<()> {
+        let Some(block) = paragraph.first() else { return Ok(()) };
         match block {
             Block::Headline(headline) => self.headline(headline),
-            Block::Findings(items) => items.iter().try_for_each(|item| self.item(item)),
+            Block::Findings(items) => self.findings(items),
             Block::Table(table) => self.table(table),
             Block::Prose(prose) => self.prose(prose),
-            Block::Command { label, command } => {
+            Block::Command { label, .. } => {
                 if !label.is_empty() {
-                    writeln!(self.out, "<p class=\"label\">{}:</p>", self.text(label))?;
+                    writeln!(self.out, "<p class=\"label\">{}:</p>", self.markup.prose(label))?;
                 }
-                self.command(command)
+                self.commands(page::command_lines(paragraph))
             }
             Block::Manual(text) => self.manual(text),
-            Block::Loads(loads) => self.loads(loads),
-            Block::Task(text) => writeln!(self.out, "<p>&#9744; {}</p>", self.text(text)),
-            Block::Ticket(blocks) => blocks.iter().try_for_each(|block| self.block(block)),
+            Block::Task(text) => {
+                writeln!(self.out, "<p class=\"task\">{}</p>", self.markup.prose(text))
+            }
+            Block::Ticket(blocks) | Block::Grid { list: blocks, .. } => self.blocks(blocks),
         }
-    }
-
-    /// Draws two bars per node: its requested resources before and after the drain.
-    fn loads(&mut self, loads: &[NodeLoad]) -> io::Result<()> {
-        let resource = loads.first().map_or("", |load| load.resource);
-        writeln!(
-            self.out,
-            "<figure>\n<figcaption>Requested {resource} by node, before the drain and \
-                after</figcaption>"
-        )?;
-        for load in loads {
-            let (before, after) = (load.before.clamp(0, 100), load.after.clamp(0, 100));
-            let full = if load.after >= 95 { " full" } else { "" };
-            writeln!(
-                self.out,
-                "<div class=\"load\"><span>{}</span><span class=\"bars\"><i \
-                    style=\"width:{before}%\"></i><b class=\"after{full}\" \
-                    style=\"width:{after}%\"></b></span><span>{} % to {} %</span></div>",
-                self.text(&load.node),
-                load.before,
-                load.after
-            )?;
-        }
-        writeln!(self.out, "</figure>")
     }
 
     fn manual(&mut self, text: &str) -> io::Result<()> {
+        let markup = self.markup;
         for part in parts(text) {
             match part {
                 Part::Heading(heading) => writeln!(self.out, "<h2>{}</h2>", self.text(heading))?,
-                Part::Text(text) => writeln!(self.out, "<p>{}</p>", self.spans(&text))?,
-                Part::Item(text) => writeln!(self.out, "<ul><li>{}</li></ul>", self.spans(&text))?,
+                Part::Text(text) => writeln!(self.out, "<p>{}</p>", markup.prose(&text))?,
+                Part::Item(text) => {
+                    writeln!(self.out, "<ul><li>{}</li></ul>", markup.prose(&text))?;
+                }
                 Part::Code(text) => {
                     let lines: Vec<String> = text.lines().map(|line| self.text(line)).collect();
                     writeln!(self.out, "<pre><code>{}</code></pre>", lines.join("\n"))?;
@@ -107,26 +125,17 @@ impl Html<'_> {
         Ok(())
     }
 
-    /// Escapes text, and turns backtick spans into `<code>` elements.
-    fn spans(&self, text: &str) -> String {
-        let spans = text.split('`').enumerate().map(|(index, span)| match index % 2 {
-            0 => self.text(span),
-            _ => format!("<code>{}</code>", self.text(span)),
-        });
-        spans.collect()
-    }
-
     fn headline(&mut self, headline: &Headline) -> io::Result<()> {
-        let class = class(headline_tint(headline));
         writeln!(
             self.out,
-            "<div class=\"headline {class}\">\n<p class=\"reason\"><span class=\"badge \
-                {class}\">{}</span>{}</p>",
+            "<div class=\"headline {}\">\n<span class=\"verdict\">{}</span>\n<div>\n<p \
+                class=\"reason\">{}</p>",
+            class(headline_tint(headline)),
             headline.word(),
-            self.text(&headline.text)
+            self.markup.prose(&headline.text)
         )?;
         headline.notes.iter().try_for_each(|note| self.prose(note))?;
-        writeln!(self.out, "</div>")
+        writeln!(self.out, "</div>\n</div>")
     }
 
     fn prose(&mut self, prose: &Prose) -> io::Result<()> {
@@ -139,81 +148,114 @@ impl Html<'_> {
     }
 
     fn labelled(&self, label: &str, text: &str) -> String {
-        if label.is_empty() {
-            self.text(text)
-        } else {
-            format!("<span class=\"label\">{}:</span> {}", self.text(label), self.text(text))
+        let text = self.markup.prose(text);
+        match label {
+            "" => text,
+            label => format!("<span class=\"label\">{}:</span> {text}", self.text(label)),
         }
     }
 
-    fn command(&mut self, command: &str) -> io::Result<()> {
-        let command = shell::shown(command, self.style.ascii);
-        writeln!(self.out, "<pre><code>{}</code></pre>", self.text(&command))
+    /// Writes commands as one block, which a click selects as a whole.
+    fn commands<'a>(&mut self, commands: impl Iterator<Item = &'a String>) -> io::Result<()> {
+        let lines = commands.flat_map(|command| {
+            wrap_command(&shell::shown(command, self.markup.ascii), COMMAND_WIDTH)
+        });
+        let lines = Vec::from_iter(lines.map(|line| self.text(&line)));
+        if lines.is_empty() {
+            return Ok(());
+        }
+        writeln!(self.out, "<pre class=\"commands\"><code>{}</code></pre>", lines.join("\n"))
     }
 
-    fn item(&mut self, item: &Item) -> io::Result<()> {
-        let severity = item.severity.as_str();
-        let tint = class(severity_tint(item.severity));
-        let accepted = if item.accepted { " accepted" } else { "" };
-        let brief = if item.is_brief() { " brief" } else { "" };
-        writeln!(
-            self.out,
-            "<div class=\"finding {tint}{brief}{accepted}\">\n<h3><span class=\"badge \
-                {tint}\">{severity}</span><code>{}</code> {}</h3>",
-            item.code.as_str(),
-            self.text(&item.subject)
-        )?;
-        if let Some(place) = &item.location {
-            let [line, mark] = place.excerpt.lines(Style::PROSE, self.style.ascii);
-            writeln!(self.out, "<pre>{}\n{}</pre>", self.text(&line), self.text(&mark))?;
-        }
-        for (label, text) in [("", &item.message), ("Fix", &item.remedy.text)] {
-            if !text.is_empty() {
-                writeln!(self.out, "<p>{}</p>", self.labelled(label, text))?;
+    fn findings(&mut self, items: &[Item]) -> io::Result<()> {
+        let key = |item: &Item| (item.code, item.severity, item.accepted);
+        for group in items.chunk_by(|one, next| key(one) == key(next)) {
+            // Each finding with a place in a file needs its own edit.
+            let has_places = group.iter().any(|item| item.location.is_some());
+            let few = has_places || group.len() <= MAX_OPEN_FINDINGS + 1;
+            let (open, rest) = group.split_at(if few { group.len() } else { MAX_OPEN_FINDINGS });
+            open.iter().try_for_each(|item| self.item(item))?;
+            if let Some(first) = rest.first() {
+                writeln!(
+                    self.out,
+                    "<details class=\"more\"><summary>{} of <code>{}</code></summary>",
+                    counted(rest.len(), "more finding"),
+                    first.code.as_str()
+                )?;
+                rest.iter().try_for_each(|item| self.item(item))?;
+                writeln!(self.out, "</details>")?;
             }
         }
-        if let Some(key) = &item.remedy.values_key {
-            let now = if item.remedy.command.is_some() { ", or right now:" } else { "" };
-            writeln!(
-                self.out,
-                "<p>Set <code>{}</code> in your Helm values{now}</p>",
-                self.text(key)
-            )?;
+        Ok(())
+    }
+
+    /// Writes a finding. One that only informs shows its title until it is opened.
+    fn item(&mut self, item: &Item) -> io::Result<()> {
+        let informs = item.severity == Severity::Info;
+        let tint = severity_tint(item.severity);
+        let accepted = if item.accepted { " accepted" } else { "" };
+        let open = if informs && item.location.is_none() { "" } else { " open" };
+        writeln!(
+            self.out,
+            "<details class=\"finding {}{accepted}\"{open}>\n<summary>{} <span>{}</span> \
+                <code>{}</code></summary>",
+            class(tint),
+            self.markup.status(item.severity.as_str(), Some(tint)),
+            self.markup.prose(&item.subject),
+            item.code.as_str(),
+        )?;
+        if let Some(place) = &item.location {
+            let [line, mark] = place.excerpt.lines(Style::PROSE, self.markup.ascii);
+            writeln!(self.out, "<pre>{}\n{}</pre>", self.text(&line), self.text(&mark))?;
         }
-        item.remedy
-            .command
-            .iter()
-            .chain(&item.commands)
-            .try_for_each(|command| self.command(command))?;
-        if !item.why.is_empty() {
-            writeln!(self.out, "<p>{}</p>", self.labelled("Why", &item.why))?;
+        self.labelled_paragraph("", &item.message)?;
+        if !(informs && item.remedy.helps == Helps::Never) {
+            self.remedy(item)?;
         }
+        self.labelled_paragraph("Why", &item.why)?;
         if !item.facts.is_empty() {
             writeln!(self.out, "<ul>")?;
             for fact in &item.facts {
-                writeln!(self.out, "<li>{}</li>", self.text(fact))?;
+                writeln!(self.out, "<li>{}</li>", self.markup.prose(fact))?;
             }
             writeln!(self.out, "</ul>")?;
         }
-        if let Some(meaning) = item.meaning {
-            writeln!(
-                self.out,
-                "<p class=\"faint\"><code>{}</code>: {}</p>",
-                item.code.as_str(),
-                self.text(meaning)
-            )?;
+        let meaning = item.meaning.map(|meaning| self.markup.prose(meaning));
+        let explain = item.explain.iter().map(|it| format!("More: <code>{}</code>", self.text(it)));
+        let footer = Vec::from_iter(meaning.into_iter().chain(explain)).join(" ");
+        if !footer.is_empty() {
+            writeln!(self.out, "<p class=\"faint\">{footer}</p>")?;
         }
-        if let Some(command) = &item.explain {
-            writeln!(self.out, "<p class=\"faint\">More: <code>{}</code></p>", self.text(command))?;
+        writeln!(self.out, "</details>")
+    }
+
+    fn labelled_paragraph(&mut self, label: &str, text: &str) -> io::Result<()> {
+        match text {
+            "" => Ok(()),
+            text => writeln!(self.out, "<p>{}</p>", self.labelled(label, text)),
         }
-        writeln!(self.out, "</div>")
+    }
+
+    fn remedy(&mut self, item: &Item) -> io::Result<()> {
+        self.labelled_paragraph("Fix", &item.remedy.text)?;
+        if let Some(key) = &item.remedy.values_key {
+            let now = if item.remedy.command.is_some() { ", or right now:" } else { "" };
+            let key = self.text(key);
+            writeln!(self.out, "<p>Set <code>{key}</code> in your Helm values{now}</p>")?;
+        }
+        self.commands(item.remedy.command.iter().chain(&item.commands))
     }
 
     /// Writes a table. In a narrow window, the stylesheet shows each row as a block of labelled
     /// fields.
     fn table(&mut self, table: &Table) -> io::Result<()> {
-        writeln!(self.out, "<table>")?;
-        if self.style.headers {
+        let long = table.rows().len() > MAX_OPEN_ROWS;
+        if long {
+            let rows = counted(table.rows().len(), "row");
+            writeln!(self.out, "<details class=\"more\"><summary>{rows}</summary>")?;
+        }
+        writeln!(self.out, "<div class=\"scroll\"><table class=\"list\">")?;
+        if self.headers {
             let headers: String =
                 table.headers().iter().map(|header| format!("<th>{header}</th>")).collect();
             writeln!(self.out, "<thead><tr>{headers}</tr></thead>")?;
@@ -222,19 +264,17 @@ impl Html<'_> {
         for row in table.rows() {
             write!(self.out, "<tr>")?;
             for (cell, header) in row.cells.iter().zip(table.headers()) {
-                let label = if self.style.headers {
-                    format!(" data-label=\"{header}\"")
-                } else {
-                    String::new()
-                };
+                let label =
+                    if self.headers { format!(" data-label=\"{header}\"") } else { String::new() };
                 let tint = cell
                     .tint
                     .map_or_else(String::new, |tint| format!(" class=\"{}\"", class(tint)));
-                write!(self.out, "<td{label}{tint}>{}</td>", breakable(&self.text(&cell.text)))?;
+                let text = if cell.text == NONE { "-" } else { &cell.text };
+                write!(self.out, "<td{label}{tint}>{}</td>", self.markup.prose(text))?;
             }
             writeln!(self.out, "</tr>")?;
             if !row.below.is_empty() {
-                let text = self.text(&row.below.join("; "));
+                let text = self.markup.prose(&row.below.join("; "));
                 writeln!(
                     self.out,
                     "<tr class=\"below\"><td colspan=\"{}\">{text}</td></tr>",
@@ -242,40 +282,8 @@ impl Html<'_> {
                 )?;
             }
         }
-        writeln!(self.out, "</tbody>\n</table>")
+        writeln!(self.out, "</tbody>\n</table></div>{}", if long { "</details>" } else { "" })
     }
-}
-
-const fn class(tint: Tint) -> &'static str {
-    match tint {
-        Tint::Good => "good",
-        Tint::Risk => "risk",
-        Tint::Unknown => "unknown",
-        Tint::Bad => "bad",
-        Tint::Faint => "faint",
-    }
-}
-
-/// Adds line break opportunities at the separators in names. `text` must already be escaped.
-fn breakable(text: &str) -> String {
-    text.replace('/', "/<wbr>").replace('.', ".<wbr>").replace('_', "_<wbr>")
-}
-
-/// Escapes text for use in an element or a quoted attribute.
-fn escaped(text: &str, ascii: bool) -> String {
-    let text = harmless(text, ascii);
-    let mut shown = String::with_capacity(text.len() + 16);
-    for character in text.chars() {
-        match character {
-            '&' => shown.push_str("&amp;"),
-            '<' => shown.push_str("&lt;"),
-            '>' => shown.push_str("&gt;"),
-            '"' => shown.push_str("&quot;"),
-            '\'' => shown.push_str("&#39;"),
-            _ => shown.push(character),
-        }
-    }
-    shown
 }
 
 #[cfg(test)]
@@ -303,16 +311,34 @@ mod tests {
     }
 
     #[test]
-    fn text_stays_text() {
-        assert_eq!(escaped("<script>\"&'", false), "&lt;script&gt;&quot;&amp;&#39;");
-        assert_eq!(escaped("a\n\u{202e}\u{1b}b", false), "a\\u{a}\\u{202e}\\u{1b}b");
-    }
-
-    #[test]
     fn no_element_comes_from_the_cluster() {
         let ours = [
-            "body", "h1", "h2", "h3", "section", "div", "p", "span", "code", "pre", "ul", "li",
-            "table", "thead", "tbody", "tr", "th", "td", "wbr", "html",
+            "body",
+            "h1",
+            "h2",
+            "h3",
+            "section",
+            "div",
+            "p",
+            "span",
+            "code",
+            "pre",
+            "ul",
+            "li",
+            "table",
+            "thead",
+            "tbody",
+            "tr",
+            "th",
+            "td",
+            "html",
+            "details",
+            "summary",
+            "figure",
+            "figcaption",
+            "i",
+            "b",
+            "small",
         ];
         for (name, doc) in documents::all() {
             let text = shown(&doc.page(true), false, true);

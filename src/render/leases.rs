@@ -56,6 +56,11 @@ fn leases(doc: &LeaseStatus, wide: bool) -> Table {
         headers.extend(["LASTS", "LEADS", "NAMESPACE", "SUCCESSORS", "IDENTITY"]);
     }
     let mut table = Table::new(&headers, 3);
+    if !wide {
+        // Without a holding pod, that column is the only one that says why.
+        let held = doc.leases.iter().all(|lease| lease.holder.is_some());
+        table = table.optional(if held { &["HOLDER", "TRANSITIONS"] } else { &["TRANSITIONS"] });
+    }
     for lease in &doc.leases {
         let (holder, node, tint) = holder(lease);
         let age = match (lease.age_seconds, lease.stale) {

@@ -2,8 +2,10 @@
 
 use std::io::{self, Write};
 
-use crate::render::page::{Block, Headline, Item, Page, Prose};
-use crate::render::table::Table;
+use crate::render::page::{self, Block, Headline, Item, Page, Prose};
+use crate::render::pictures::grid::{Grid, TextGrid};
+use crate::render::spans::{Span, spans};
+use crate::render::table::{Cell, Table};
 use crate::text::{harmless, shell};
 
 /// Writes the page, starting with a level-two heading.
@@ -17,24 +19,7 @@ pub fn write(page: &Page, ascii: bool, out: &mut dyn Write) -> io::Result<()> {
         if let Some(heading) = heading {
             markdown.block(format!("### {heading}"));
         }
-        for block in section.blocks.iter().flat_map(Block::parts) {
-            match block {
-                Block::Headline(headline) => markdown.headline(headline),
-                Block::Findings(items) => items.iter().for_each(|item| markdown.item(item)),
-                Block::Table(table) => markdown.table(table),
-                Block::Prose(prose) => markdown.prose(prose),
-                // Demote the headings so that they nest under the page title.
-                Block::Manual(text) => markdown.block(text.replace("\n## ", "\n### ")),
-                Block::Task(text) => markdown.block(format!("- [ ] {}", markdown.text(text))),
-                Block::Loads(_) | Block::Ticket(_) => {}
-                Block::Command { label, command } => {
-                    if !label.is_empty() {
-                        markdown.block(format!("**{}:**", markdown.text(label)));
-                    }
-                    markdown.command(command);
-                }
-            }
-        }
+        markdown.add_all(&section.blocks);
     }
     let mut before: Option<&str> = None;
     for block in &markdown.blocks {
@@ -59,8 +44,48 @@ impl Markdown {
         self.blocks.push(text);
     }
 
+    fn add_all(&mut self, blocks: &[Block]) {
+        for paragraph in page::paragraphs(blocks) {
+            let Some(block) = paragraph.first() else { continue };
+            match block {
+                Block::Headline(headline) => self.headline(headline),
+                Block::Findings(items) => items.iter().for_each(|item| self.item(item)),
+                Block::Table(table) => self.table(table),
+                Block::Grid { grid, list } => match grid.for_markdown(self.ascii) {
+                    Some(cells) => self.grid(grid, &cells),
+                    None => self.add_all(list),
+                },
+                Block::Prose(prose) => self.prose(prose),
+                // Demote the headings so that they nest under the page title.
+                Block::Manual(text) => self.block(text.replace("\n## ", "\n### ")),
+                Block::Task(text) => self.block(format!("- [ ] {}", self.text(text))),
+                Block::Ticket(blocks) => self.add_all(blocks),
+                Block::Command { label, .. } => {
+                    if !label.is_empty() {
+                        self.block(format!("**{}:**", self.text(label)));
+                    }
+                    self.blocks.extend(fenced(page::command_lines(paragraph), self.ascii));
+                }
+            }
+        }
+    }
+
+    /// Escapes a sentence, but keeps its code spans.
     fn text(&self, text: &str) -> String {
-        escaped(text, self.ascii)
+        let mut shown = String::new();
+        for span in spans(text.trim()) {
+            match span {
+                // In a table, `|` ends the cell even inside a code span.
+                Span::Code(text) if text.contains('|') => shown += &escaped(text, self.ascii),
+                Span::Code(text) => shown += &code(text, self.ascii),
+                Span::Text(text) => {
+                    shown.extend(text.starts_with(' ').then_some(' '));
+                    shown += &escaped(text, self.ascii);
+                    shown.extend(text.trim_start().ends_with(' ').then_some(' '));
+                }
+            }
+        }
+        shown
     }
 
     fn labelled(&self, label: &str, text: &str) -> String {
@@ -116,9 +141,7 @@ impl Markdown {
             let now = if remedy.command.is_some() { ", or right now:" } else { "" };
             blocks.push(format!("Set {} in your Helm values{now}", code(key, self.ascii)));
         }
-        blocks.extend(
-            remedy.command.iter().chain(&item.commands).map(|command| fenced(command, self.ascii)),
-        );
+        blocks.extend(fenced(remedy.command.iter().chain(&item.commands), self.ascii));
         if !item.why.is_empty() {
             blocks.push(self.labelled("Why", &item.why));
         }
@@ -132,8 +155,20 @@ impl Markdown {
         blocks
     }
 
-    fn command(&mut self, command: &str) {
-        self.block(fenced(command, self.ascii));
+    /// Adds the grid as a table. Markdown has one header row, so a node's zone follows its name.
+    fn grid(&mut self, grid: &Grid, cells: &TextGrid) {
+        let line = |cells: &[Cell]| {
+            let texts = Vec::from_iter(cells.iter().map(|cell| self.text(&cell.text)));
+            format!("| {} |", texts.join(" | "))
+        };
+        let header = cells.single_header();
+        let mut lines = vec![line(&header), format!("|{}", " --- |".repeat(header.len()))];
+        lines.extend(cells.rows.iter().map(|row| line(row)));
+        self.block(lines.join("\n"));
+        self.block(self.text(&grid.legend(self.ascii).replace("   ", ", ")));
+        for note in grid.rows.iter().flat_map(|row| &row.notes) {
+            self.block(format!("- {}", self.text(note)));
+        }
     }
 
     /// Adds a table. The notes below its rows go into an extra `DETAILS` column.
@@ -226,11 +261,11 @@ fn code(text: &str, ascii: bool) -> String {
     format!("{fence}{blank}{text}{blank}{fence}")
 }
 
-/// Formats a command as a fenced code block.
-fn fenced(command: &str, ascii: bool) -> String {
-    let command = shell::shown(command, ascii);
-    let fence = "`".repeat(ticks(&command).max(2) + 1);
-    format!("{fence}sh\n{command}\n{fence}")
+/// Formats commands as one fenced code block. Returns `None` if there is no command.
+fn fenced<'a>(commands: impl Iterator<Item = &'a String>, ascii: bool) -> Option<String> {
+    let lines = Vec::from_iter(commands.map(|command| shell::shown(command, ascii))).join("\n");
+    let fence = "`".repeat(ticks(&lines).max(2) + 1);
+    (!lines.is_empty()).then(|| format!("{fence}sh\n{lines}\n{fence}"))
 }
 
 #[cfg(test)]
@@ -282,8 +317,21 @@ mod tests {
     fn code_stays_code() {
         assert_eq!(code("a: 1", false), "`a: 1`");
         assert_eq!(code("`a``", false), "``` `a`` ```");
-        assert_eq!(fenced("kubectl get 'x'", false), "```sh\nkubectl get 'x'\n```");
-        assert_eq!(fenced("a ```` b\n```", false), "`````sh\na ```` $'b\\u000a```'\n`````");
+        let block = |command: &str| fenced([&command.to_owned()].into_iter(), false).unwrap();
+        assert_eq!(block("kubectl get 'x'"), "```sh\nkubectl get 'x'\n```");
+        assert_eq!(block("a ```` b\n```"), "`````sh\na ```` $'b\\u000a```'\n`````");
+    }
+
+    #[test]
+    fn consecutive_commands_share_a_block() {
+        let command = |line: &str| Block::Command { label: String::new(), command: line.into() };
+        let mut page = Page::new("Plan");
+        let then = Prose::text("Then run `c`, not `a|b`:").into();
+        page.section("", [command("a &&"), command("b"), then, command("c")]);
+        assert_eq!(
+            shown(&page, false),
+            "## Plan\n\n```sh\na &&\nb\n```\n\nThen run `c`, not a\\|b:\n\n```sh\nc\n```\n"
+        );
     }
 
     #[test]

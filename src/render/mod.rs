@@ -8,7 +8,8 @@
 //!
 //! Second, one module per format lays the page out: `terminal`, `markdown`, `html`, `github` and
 //! `brief`. Text from the cluster is untrusted, so each of them escapes it. `yaml`, `names`,
-//! `prometheus` and `plan_script` work from the result instead of the page.
+//! `prometheus` and `plan_script` work from the result instead of the page. `pictures` holds the
+//! drawings that an HTML page starts with.
 
 pub mod accelerators;
 pub mod accepted;
@@ -29,16 +30,19 @@ pub mod html;
 pub mod leases;
 pub mod losses;
 pub mod markdown;
+mod markup;
 pub mod models;
 pub mod names;
 mod next_node;
 mod outages;
 pub mod page;
+pub mod pictures;
 pub mod placement;
 pub mod plan_script;
 pub mod preflight;
 pub mod prometheus;
 pub mod run;
+mod spans;
 pub mod stuck;
 pub mod style;
 pub mod table;

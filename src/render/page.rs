@@ -13,9 +13,10 @@ use crate::document::finding::{
     Finding, Location, MissingRight, NotAssessed, Remedy, Severity, Verdict,
 };
 use crate::document::header::{Assumed, Header};
-use crate::document::preflight::NodeLoad;
 use crate::document::words::{NAMED, object, opening, says, sentence, some_of};
 use crate::render::accepted;
+use crate::render::pictures::Picture;
+use crate::render::pictures::grid::Grid;
 use crate::render::prometheus::Metric;
 use crate::render::table::Table;
 
@@ -57,6 +58,8 @@ pub trait Report: Serialize {
 pub struct Page {
     /// The title, such as `Drain of cp-1`.
     pub title: String,
+    /// The picture that follows the headline, in formats that can draw it.
+    pub picture: Option<Picture>,
     /// The sections, none of which is empty.
     pub sections: Vec<Section>,
 }
@@ -83,8 +86,12 @@ pub enum Block {
     Task(String),
     /// Blocks that are meant for tickets and are omitted in the terminal.
     Ticket(Vec<Block>),
-    /// Node utilization before and after the drain, in formats that can draw charts.
-    Loads(Vec<NodeLoad>),
+    /// Workloads by node and zone.
+    Grid {
+        grid: Grid,
+        /// The same facts as a list, for where the grid does not fit.
+        list: Vec<Block>,
+    },
     /// A shell command that the user can paste.
     Command {
         /// A label such as `Predicted for`. May be empty.
@@ -104,6 +111,23 @@ impl Block {
             block => std::slice::from_ref(block),
         }
     }
+}
+
+/// Splits blocks into the units that a format sets apart. Consecutive commands form one unit, so
+/// that they can be copied together. A label starts a new one.
+pub fn paragraphs(blocks: &[Block]) -> impl Iterator<Item = &[Block]> {
+    blocks.chunk_by(|one, next| {
+        matches!(one, Block::Command { .. })
+            && matches!(next, Block::Command { label, .. } if label.is_empty())
+    })
+}
+
+/// Returns the command lines among the blocks.
+pub fn command_lines(blocks: &[Block]) -> impl Iterator<Item = &String> {
+    blocks.iter().filter_map(|block| match block {
+        Block::Command { command, .. } => Some(command),
+        _ => None,
+    })
 }
 
 /// The summary at the top of a page: the verdict, its reason, and what to do.
@@ -232,7 +256,7 @@ impl From<Headline> for Block {
 impl Page {
     /// Creates an empty page.
     pub fn new(title: impl Into<String>) -> Self {
-        Self { title: title.into(), sections: Vec::new() }
+        Self { title: title.into(), picture: None, sections: Vec::new() }
     }
 
     /// Returns the headline, if the page has one.
@@ -252,7 +276,6 @@ impl Page {
                 table.drop_empty_columns();
                 !table.is_empty()
             }
-            Block::Loads(loads) => !loads.is_empty(),
             Block::Ticket(blocks) => !blocks.is_empty(),
             _ => true,
         });

@@ -7,6 +7,8 @@ use crate::document::placement::{
 };
 use crate::document::words::{NAMED, sentence, some_of};
 use crate::render::page::{Block, Page, Prose};
+use crate::render::pictures::Picture;
+use crate::render::pictures::grid::{Grid, GridReplica, GridRow, Mark};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::view;
@@ -35,7 +37,7 @@ impl view::Rows for Components {
             .components
             .iter()
             .filter(|component| component.loss_of_node.iter().any(|loss| loss.left == 0))
-            .map(naming(doc))
+            .map(naming(&doc.components))
             .collect();
         if doc.components.iter().all(|component| component.ready == 0) {
             "no workload with a Ready replica was found".to_owned()
@@ -56,14 +58,18 @@ impl view::Rows for Components {
 
     fn show(doc: &Placement, page: &mut Page, wide: bool) {
         if wide {
+            page.picture = picture(&doc.components);
+            page.section("Components", list(doc, wide));
             page.section("Replicas", [replicas(doc).into()]);
             page.section("Losses", [losses(doc).into()]);
             page.section("Leaders", [elections(doc).into()]);
-        } else {
-            page.section("Components", [components(doc).into()]);
+        } else if !doc.components.is_empty() {
+            let grid = grid(&doc.components);
+            page.section("Components", [Block::Grid { grid, list: list(doc, wide) }]);
         }
         page.section("Nodes", [nodes(doc, wide).into()]);
-        page.section("DaemonSets", legend(doc, wide).into_iter().chain(daemon_sets(doc)));
+        let unmarked = unmarked_leaders(doc).filter(|_| !wide);
+        page.section("", unmarked.into_iter().chain(daemon_sets(doc)));
     }
 
     fn names(&self) -> Vec<String> {
@@ -75,8 +81,8 @@ impl view::Rows for Components {
 }
 
 /// Returns the function that names components. It adds the namespace if they span several.
-fn naming(doc: &Placement) -> fn(&ComponentPlacement) -> String {
-    let mut namespaces = doc.components.iter().map(|component| component.namespace.as_str());
+fn naming(components: &[ComponentPlacement]) -> fn(&ComponentPlacement) -> String {
+    let mut namespaces = components.iter().map(|component| component.namespace.as_str());
     let first = namespaces.next();
     match namespaces.any(|namespace| Some(namespace) != first) {
         true => |component| format!("{}/{}", component.namespace, component.name),
@@ -95,32 +101,89 @@ fn ready(component: &ComponentPlacement) -> Cell {
     Cell::new(format!("{}/{desired}", component.ready)).tinted(tint)
 }
 
-fn components(doc: &Placement) -> Table {
+/// Builds the grid for an HTML page, unless there is no component.
+pub(super) fn picture(components: &[ComponentPlacement]) -> Option<Picture> {
+    (!components.is_empty()).then(|| Picture::Grid(grid(components)))
+}
+
+fn grid(components: &[ComponentPlacement]) -> Grid {
+    let name = naming(components);
+    let rows = components.iter().map(|component| {
+        let (effect, tint) = if_lost(component);
+        GridRow {
+            name: name(component),
+            ready: ready(component),
+            replicas: grid_replicas(component),
+            effect: Cell::new(effect).tinted(tint),
+            notes: reasons(component),
+        }
+    });
+    Grid { rows: rows.collect() }
+}
+
+fn grid_replicas(component: &ComponentPlacement) -> Vec<GridReplica> {
+    // If only the leader's node is known, one of the replicas there gets the mark.
+    let mut unmarked = Vec::from_iter(&component.leader_nodes);
+    let leaders = component.replicas.iter().filter(|replica| !replica.leads.is_empty());
+    leaders.for_each(|leader| unmarked.retain(|node| Some(*node) != leader.node.as_ref()));
+    let mut replicas = Vec::new();
+    for replica in &component.replicas {
+        let on_node = unmarked.iter().position(|node| Some(*node) == replica.node.as_ref());
+        let mark = match (replica.state, on_node) {
+            (ReplicaState::Ready, _) if !replica.leads.is_empty() => Mark::Leader,
+            (ReplicaState::Ready, Some(index)) => {
+                unmarked.remove(index);
+                Mark::Leader
+            }
+            (ReplicaState::Ready, None) => Mark::Ready,
+            _ => Mark::NotReady,
+        };
+        replicas.push(GridReplica { node: replica.node.clone(), zone: replica.zone.clone(), mark });
+    }
+    replicas
+}
+
+/// Says why replicas are not Ready, and whether such a replica holds a lease.
+fn reasons(component: &ComponentPlacement) -> Vec<String> {
+    let unready = component.replicas.iter().filter(|replica| replica.state != ReplicaState::Ready);
+    let reasons = unready.filter_map(|replica| {
+        let leads = if replica.leads.is_empty() { "" } else { " holds the lease and" };
+        let state = format!("{}{leads} {}", replica.pod, replica.state.in_words());
+        match &replica.reason {
+            Some(reason) => Some(format!("{state}: {reason}")),
+            None => (!leads.is_empty()).then_some(state),
+        }
+    });
+    reasons.collect()
+}
+
+/// Builds the table of components, with the explanation of its `*`.
+fn list(doc: &Placement, wide: bool) -> Vec<Block> {
+    let mut table = components(doc, wide);
+    table.drop_empty_columns();
+    let leads = doc.components.iter().any(|component| !component.leader_nodes.is_empty());
+    let legend = leads.then(|| Prose::text("* holds the lease.").into());
+    std::iter::once(table.into()).chain(legend).collect()
+}
+
+fn components(doc: &Placement, wide: bool) -> Table {
     let zoned = doc.components.iter().any(|component| !component.loss_of_zone.is_empty());
     let headers: &[&'static str] = if zoned {
-        &["COMPONENT", "READY", "NODES", "ZONES", "IF A NODE IS LOST"]
+        &["COMPONENT", "READY", "NODES", "ZONES", "IF ONE NODE FAILS"]
     } else {
-        &["COMPONENT", "READY", "NODES", "IF A NODE IS LOST"]
+        &["COMPONENT", "READY", "NODES", "IF ONE NODE FAILS"]
     };
-    let name = naming(doc);
-    let mut table = Table::new(headers, 2);
+    let name = naming(&doc.components);
+    let mut table = Table::new(headers, 2).optional(if wide { &[] } else { &["ZONES"] });
     for component in &doc.components {
         let (words, tint) = if_lost(component);
-        let reasons = component.replicas.iter().filter_map(|replica| {
-            Some(format!(
-                "{} {}: {}",
-                replica.pod,
-                replica.state.in_words(),
-                replica.reason.as_ref()?
-            ))
-        });
         let mut cells =
             vec![Cell::new(name(component)), ready(component), Cell::new(places(component))];
         if zoned {
             cells.push(Cell::new(zones(component)));
         }
         cells.push(Cell::new(words).tinted(tint));
-        table.push(cells, reasons.collect());
+        table.push(cells, reasons(component));
     }
     table
 }
@@ -204,10 +267,10 @@ fn if_lost(component: &ComponentPlacement) -> (String, Option<Tint>) {
     let Some(left) = component.loss_of_node.iter().map(|loss| loss.left).min() else {
         return ("not known".to_owned(), Some(Tint::Unknown));
     };
-    let mut text = format!("{left} still Ready");
+    let mut text = format!("{left} left");
     let alone = component.loss_of_zone.iter().find(|loss| loss.left == 0);
     if let Some(loss) = alone {
-        text.push_str(&format!("; all in zone {}", loss.zone));
+        text.push_str(&format!(", all in zone {}", loss.zone));
     }
     let (change, lasts) = change_of_leader(component);
     text.push_str(&change);
@@ -227,11 +290,11 @@ fn change_of_leader(component: &ComponentPlacement) -> (String, bool) {
         return (String::new(), false);
     }
     match held.collect::<Option<Vec<_>>>() {
-        None => ("; no new leader".to_owned(), true),
+        None => (", no new leader".to_owned(), true),
         Some(gaps) => {
             let shortest = gaps.iter().map(|gap| gap[0]).min().unwrap_or_default();
             let longest = gaps.iter().map(|gap| gap[1]).max().unwrap_or_default();
-            (format!("; new leader in {shortest}-{longest}s"), false)
+            (format!(", failover in {shortest}-{longest}s"), false)
         }
     }
 }
@@ -249,7 +312,7 @@ fn kinds(unserved: &[String]) -> String {
 }
 
 fn replicas(doc: &Placement) -> Table {
-    let name = naming(doc);
+    let name = naming(&doc.components);
     let mut table =
         Table::new(&["COMPONENT", "POD", "STATE", "NODE", "ZONE", "REGION", "LEADS"], 3);
     for component in &doc.components {
@@ -273,7 +336,7 @@ fn replicas(doc: &Placement) -> Table {
 }
 
 fn elections(doc: &Placement) -> Table {
-    let name = naming(doc);
+    let name = naming(&doc.components);
     let mut table = Table::new(&["COMPONENT", "LEADS", "LEASE", "STATE", "IF ITS NODE IS LOST"], 3);
     for component in &doc.components {
         for election in &component.elections {
@@ -314,7 +377,7 @@ fn elections(doc: &Placement) -> Table {
 }
 
 fn losses(doc: &Placement) -> Table {
-    let name = naming(doc);
+    let name = naming(&doc.components);
     let mut table = Table::new(&["COMPONENT", "LOST", "LEFT", "NO ENDPOINTS"], 3);
     for component in &doc.components {
         let nodes = component
@@ -370,14 +433,9 @@ fn nodes(doc: &Placement, wide: bool) -> Table {
     table
 }
 
-/// Explains the `*` marker in the component table.
-fn legend(doc: &Placement, wide: bool) -> Vec<Block> {
-    if doc.components.is_empty() || wide {
-        return Vec::new();
-    }
-    let leads = doc.components.iter().any(|component| !component.leader_nodes.is_empty());
-    let mut blocks = Vec::from_iter(leads.then(|| Prose::text("* holds the lease.").into()));
-    let name = naming(doc);
+/// Explains why components have no marked leader.
+fn unmarked_leaders(doc: &Placement) -> Option<Block> {
+    let name = naming(&doc.components);
     // Group the components without a marked leader by reason.
     let mut unmarked: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for component in doc.components.iter().filter(|component| component.desired != Some(0)) {
@@ -393,10 +451,8 @@ fn legend(doc: &Placement, wide: bool) -> Vec<Block> {
     }
     let whys = unmarked.iter().map(|(why, of)| format!("{} ({why})", some_of(of, NAMED)));
     let whys: Vec<String> = whys.collect();
-    if !whys.is_empty() {
-        blocks.push(Prose::labelled("Without *", sentence(&whys.join("; "))).into());
-    }
-    blocks
+    (!whys.is_empty())
+        .then(|| Prose::labelled("No leader shown", sentence(&whys.join("; "))).into())
 }
 
 /// Summarizes the DaemonSets' readiness in one sentence.

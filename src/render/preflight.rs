@@ -78,7 +78,8 @@ fn page(doc: &DrainPreflight, detail: Detail) -> Page {
     let headline = first_lines::headline(doc, wide);
     let mut said = headline.notes.iter().fold(headline.text.clone(), |all, note| all + &note.text);
     let mut page = Page::new(format!("Drain of {}", words::nodes(&doc.nodes)));
-    page.section("", [headline.into(), Block::Loads(doc.node_loads.clone())]);
+    page.picture = wide.then(|| super::pictures::moves::picture(doc)).flatten();
+    page.section("", [headline.into()]);
     let go_ahead = doc.worst().is_none() && doc.header.provided.is_none();
     if go_ahead {
         page.section("", ways::commands(&plan::plain(doc)));

@@ -65,9 +65,14 @@ impl Style {
         Self { color, width: width.max(Self::NARROWEST), ascii, headers }
     }
 
+    /// Colors a line of a command, if color is enabled.
+    pub fn paint_command(&self, line: &str) -> String {
+        if self.color { line.cyan().to_string() } else { line.to_owned() }
+    }
+
     /// Colors the text, if color is enabled.
     pub fn paint(&self, text: &str, tint: Option<Tint>) -> String {
-        if !self.color {
+        if !self.color || text.is_empty() {
             return text.to_owned();
         }
         match tint {

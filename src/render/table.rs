@@ -1,8 +1,9 @@
 //! Tables in kubectl's style: uppercase headers, three-space gaps, no borders, and `<none>` for
 //! empty cells.
 //!
-//! Rows never wrap. If the terminal is too narrow, columns move below the row as prose, starting
-//! from the right. As a last resort, names in the remaining columns are truncated in the middle.
+//! Rows never wrap. If the terminal is too narrow, optional columns are dropped, and then the other
+//! columns move below the row as prose, starting from the right. A name is truncated only if it is
+//! wider than the terminal on its own.
 
 use std::io::{self, Write};
 
@@ -52,6 +53,8 @@ pub struct Row {
 pub struct Table {
     headers: Vec<&'static str>,
     fixed: usize,
+    /// Headers of the columns that a narrow terminal drops, in that order.
+    optional: &'static [&'static str],
     rows: Vec<Row>,
 }
 
@@ -62,13 +65,19 @@ struct Layout {
 }
 
 impl Table {
-    /// Creates an empty table. The first `fixed` columns never move below the row.
+    /// Creates an empty table. The first `fixed` columns move below the row only as a whole.
     pub fn new(headers: &[&'static str], fixed: usize) -> Self {
         Self {
             headers: headers.to_vec(),
             fixed: fixed.clamp(1, headers.len().max(1)),
+            optional: &[],
             rows: Vec::new(),
         }
+    }
+
+    /// Names the columns that a narrow terminal drops, least important first.
+    pub fn optional(self, optional: &'static [&'static str]) -> Self {
+        Self { optional, ..self }
     }
 
     /// Adds a row. Each entry of `below` is printed on its own line under the row.
@@ -89,12 +98,16 @@ impl Table {
         for column in (1..self.headers.len()).rev() {
             let mut cells = self.rows.iter().filter_map(|row| row.cells.get(column));
             if cells.all(|cell| [NONE, "-", "?"].contains(&cell.text.as_str())) {
-                self.headers.remove(column);
-                self.fixed -= usize::from(column < self.fixed);
-                for row in self.rows.iter_mut().filter(|row| column < row.cells.len()) {
-                    row.cells.remove(column);
-                }
+                self.remove_column(column);
             }
+        }
+    }
+
+    fn remove_column(&mut self, column: usize) {
+        self.headers.remove(column);
+        self.fixed -= usize::from(column < self.fixed);
+        for row in self.rows.iter_mut().filter(|row| column < row.cells.len()) {
+            row.cells.remove(column);
         }
     }
 
@@ -115,13 +128,26 @@ impl Table {
     /// # Errors
     /// Fails if writing to `out` fails.
     pub fn write(&self, style: &Style, out: &mut dyn Write) -> io::Result<()> {
-        let rows: Vec<Row> = self.rows.iter().map(|row| row.harmless(style.ascii)).collect();
-        let layout = self.layout(&rows, style.width);
+        let rows = self.rows.iter().map(|row| row.harmless(style.ascii)).collect();
+        let mut table = Self { headers: self.headers.clone(), rows, ..*self };
+        for optional in self.optional {
+            if total_width(&table.widths()) <= style.width {
+                break;
+            }
+            if let Some(column) = table.headers.iter().position(|header| header == optional) {
+                table.remove_column(column);
+            }
+        }
+        table.write_escaped(style, out)
+    }
+
+    fn write_escaped(&self, style: &Style, out: &mut dyn Write) -> io::Result<()> {
+        let layout = self.layout(style.width);
         if style.headers {
             let headers: Vec<Cell> = self.headers.iter().map(|header| Cell::new(*header)).collect();
             layout.write(&headers.iter().collect::<Vec<_>>(), style, out)?;
         }
-        for row in &rows {
+        for row in &self.rows {
             let mut standing = Vec::new();
             let mut moved = Vec::new();
             for (index, cell) in row.cells.iter().enumerate() {
@@ -156,38 +182,44 @@ impl Table {
         Ok(())
     }
 
-    fn layout(&self, rows: &[Row], available: usize) -> Layout {
-        let cell_widths = |column: usize| {
-            rows.iter().filter_map(move |row| row.cells.get(column)).map(|cell| width(&cell.text))
-        };
-        let mut widths: Vec<usize> = self
-            .headers
-            .iter()
-            .enumerate()
-            .map(|(column, header)| cell_widths(column).fold(width(header), usize::max))
-            .collect();
-        let total =
-            |widths: &[usize]| widths.iter().sum::<usize>() + GAP * widths.len().saturating_sub(1);
-        while total(&widths) > available && widths.len() > self.fixed {
+    fn cell_widths(&self, column: usize) -> impl Iterator<Item = usize> {
+        self.rows.iter().filter_map(move |row| row.cells.get(column)).map(|cell| width(&cell.text))
+    }
+
+    /// Returns the width that each column needs.
+    fn widths(&self) -> Vec<usize> {
+        let headers = self.headers.iter().enumerate();
+        headers
+            .map(|(column, header)| self.cell_widths(column).fold(width(header), usize::max))
+            .collect()
+    }
+
+    fn layout(&self, available: usize) -> Layout {
+        let mut widths = self.widths();
+        while total_width(&widths) > available && widths.len() > 1 {
             let last = widths.len() - 1;
-            let room = available.saturating_sub(total(&widths[..last]) + GAP);
+            let room = available.saturating_sub(total_width(&widths[..last]) + GAP);
             // If at least half of the cells fit, move only the long ones. Otherwise move the
             // column.
-            let fitting = cell_widths(last).filter(|columns| *columns <= room).count();
-            if room >= width(self.headers[last]) && fitting * 2 >= rows.len() {
+            let fitting = self.cell_widths(last).filter(|columns| *columns <= room).count();
+            if last >= self.fixed
+                && room >= width(self.headers[last])
+                && fitting * 2 >= self.rows.len()
+            {
                 widths[last] = room;
             } else {
                 widths.pop();
             }
         }
-        while total(&widths) > available {
-            match widths.iter_mut().max_by_key(|columns| **columns) {
-                Some(widest) if *widest > 1 => *widest -= 1,
-                _ => break,
-            }
+        if let [only] = widths.as_mut_slice() {
+            *only = available.min(*only);
         }
         Layout { widths }
     }
+}
+
+fn total_width(widths: &[usize]) -> usize {
+    widths.iter().sum::<usize>() + GAP * widths.len().saturating_sub(1)
 }
 
 impl Row {
@@ -266,8 +298,20 @@ mod tests {
     }
 
     #[test]
-    fn names_are_cut_last() {
-        insta::assert_snapshot!(shown(&table(), 40, false));
+    fn names_and_headers_are_not_cut() {
+        for width in 45..140 {
+            let text = shown(&table(), width, true);
+            assert!(!text.contains('…'), "{text}");
+            assert!(text.contains("gpustack-operator-worker-645ff7d7c5-dv2rt"), "{text}");
+        }
+    }
+
+    #[test]
+    fn an_optional_column_is_dropped_only_if_needed() {
+        let table = table().optional(&["BUDGET"]);
+        assert!(shown(&table, 200, true).contains("BUDGET"));
+        let narrow = shown(&table, 100, true).to_lowercase();
+        assert!(!narrow.contains("budget") && !narrow.contains("replacement:"), "{narrow}");
     }
 
     #[test]

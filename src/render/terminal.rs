@@ -12,6 +12,8 @@ use crate::text::{harmless, shell, width, wrap, wrap_command};
 const BODY: usize = 9;
 /// Width of one indentation level.
 const STEP: usize = 3;
+/// Indentation that sets a command apart from prose.
+const COMMAND: &str = "  ";
 /// Indentation of code blocks.
 const CODE: usize = 4;
 /// Minimum width for wrapping a title beside its code. With less, the title goes on the next line.
@@ -25,8 +27,7 @@ const LABEL: usize = 15;
 /// Fails if writing to `out` fails.
 pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let mut terminal = Terminal { style, out };
-    let shown =
-        |block: &Block| !matches!(block, Block::Loads(_) | Block::Task(_) | Block::Ticket(_));
+    let shown = |block: &Block| !matches!(block, Block::Task(_) | Block::Ticket(_));
     let sections = page.sections.iter().filter(|section| section.blocks.iter().any(shown));
     for (index, section) in sections.enumerate() {
         if index > 0 {
@@ -90,9 +91,17 @@ impl Terminal<'_> {
             Block::Findings(items) => self.findings(items),
             Block::Table(table) => table.write(self.style, self.out),
             Block::Prose(prose) => self.prose(0, prose),
+            Block::Grid { grid, list } => {
+                // A grid means nothing without its headers.
+                if self.style.headers && grid.write(self.style, self.out)? {
+                    return Ok(());
+                }
+                list.iter().try_for_each(|block| self.block(block))
+            }
+            Block::Command { label, command } if label.is_empty() => self.command(COMMAND, command),
             Block::Command { label, command } => self.command(&with_colon(label), command),
             Block::Manual(text) => self.manual(text),
-            Block::Loads(_) | Block::Task(_) | Block::Ticket(_) => Ok(()),
+            Block::Task(_) | Block::Ticket(_) => Ok(()),
         }
     }
 
@@ -170,7 +179,7 @@ impl Terminal<'_> {
         let mut start = harmless(label, self.style.ascii).into_owned();
         let indent = width(&start);
         for line in wrap_command(&text, self.style.width.saturating_sub(indent)) {
-            writeln!(self.out, "{start}{line}")?;
+            writeln!(self.out, "{start}{}", self.style.paint_command(&line))?;
             start = " ".repeat(indent);
         }
         Ok(())

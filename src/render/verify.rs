@@ -8,7 +8,7 @@ use crate::render::page::{Page, Report};
 use crate::render::prometheus::{self, Metric};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
-use crate::render::view;
+use crate::render::{placement, view};
 
 impl Verification {
     /// Returns the number of passed checks per component.
@@ -47,11 +47,14 @@ impl Report for Verification {
         };
         let said = headline.text.clone();
         let mut page = Page::new("Verification");
+        page.picture = wide.then(|| placement::picture(&self.components)).flatten();
         page.section("", [headline.into()]);
         let mut table = Table::new(&["STATE", "COMPONENT", "CHECK", "EVIDENCE"], 3);
         // Without a GPUStack installation, each row already summarizes all workloads.
         let whole = wide || self.header.install.is_none();
-        for check in self.checks.iter().filter(|check| whole || !check.passed()) {
+        let mut checks = Vec::from_iter(self.checks.iter().filter(|it| whole || !it.passed()));
+        checks.sort_by_key(|check| (check.state != "fail", check.state == "ok", check.passed()));
+        for check in checks {
             let (mark, tint) = match check.state {
                 "ok" if check.passed() => ("[ok]", Tint::Good),
                 "ok" => ("[note]", Tint::Faint),

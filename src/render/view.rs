@@ -86,9 +86,7 @@ pub fn headline(
     if verdict == Verdict::Safe && covered.is_none() {
         // A `safe` view does not mean that a drain is safe.
         notes.push(Prose::text(
-            "This is the current state. To predict a drain: kubectl gpustack-ha \
-                drain-preflight NODE"
-                .to_owned(),
+            "This is the current state. `drain-preflight NODE` predicts a drain.",
         ));
     }
     if let Some(finding) = worst {

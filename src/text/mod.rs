@@ -169,7 +169,9 @@ pub fn wrap_command(command: &str, columns: usize) -> Vec<String> {
         return vec![command.to_owned()];
     }
     let mut lines: Vec<String> = Vec::new();
-    for argument in arguments(command) {
+    let room = columns.saturating_sub(INDENT.len() + 2);
+    for argument in unbreakable_parts(command, room) {
+        let argument = argument.as_str();
         match lines.last_mut() {
             // Reserve one space before the argument, and a space and a backslash after it.
             Some(line) if width(line) + 1 + width(argument) + 2 <= columns => {
@@ -184,6 +186,26 @@ pub fn wrap_command(command: &str, columns: usize) -> Vec<String> {
         }
     }
     lines
+}
+
+/// Splits a command where a line may break. A flag stays with its value and `&&` with the argument
+/// before it, if both fit in `columns`.
+fn unbreakable_parts(command: &str, columns: usize) -> Vec<String> {
+    let mut parts: Vec<String> = Vec::new();
+    let mut after_flag = false;
+    for argument in arguments(command) {
+        let is_flag = argument.starts_with('-') && argument != "-";
+        let belongs = argument == "&&" || after_flag && !is_flag;
+        match parts.last_mut() {
+            Some(part) if belongs && width(part) + 1 + width(argument) <= columns => {
+                part.push(' ');
+                part.push_str(argument);
+            }
+            _ => parts.push(argument.to_owned()),
+        }
+        after_flag = is_flag && !argument.contains('=');
+    }
+    parts
 }
 
 /// Splits a command into its arguments, keeping quotes and backslashes as written.
@@ -289,7 +311,7 @@ mod tests {
         assert_eq!(wrap_command(command, 200), [command]);
         assert_eq!(
             wrap_command(command, 40),
-            [r#"kubectl --context "a b" patch pdb x -p \"#, r#"  '{"spec": {"minAvailable": 1}}'"#]
+            [r#"kubectl --context "a b" patch pdb x \"#, r#"  -p '{"spec": {"minAvailable": 1}}'"#]
         );
     }
 

@@ -574,7 +574,7 @@ fn every_format_tells_the_same_verdict() {
     assert!(form("markdown").starts_with("## Drain of cp-1\n\n**UNSAFE** Draining cp-1 hangs: "));
     assert!(
         form("html").starts_with("<!doctype html>\n")
-            && form("html").contains(">UNSAFE</span>Draining cp-1 hangs: ")
+            && form("html").contains(">UNSAFE</span>\n<div>\n<p class=\"reason\">Draining ")
     );
     assert_eq!(form("name"), "pod/gpustack-operator-worker-645ff7d7c5-dv2rt\n", "the pods that go");
 }

@@ -165,7 +165,8 @@ impl Input {
         format!(r#"{{"apiVersion":"v1","items":{items},"kind":"List"}}"#)
     }
 
-    fn snapshot(&self, complete: bool) -> Option<&Snapshot> {
+    /// Returns the parsed objects, unless reading them gives an error or a warning.
+    pub fn snapshot(&self, complete: bool) -> Option<&Snapshot> {
         let read = || {
             let mut file = NamedTempFile::with_suffix(".json").expect("a temporary file");
             file.write_all(self.list().as_bytes()).expect("a writable file");

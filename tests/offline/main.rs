@@ -8,6 +8,7 @@ mod cases;
 #[path = "../control_plane/compare.rs"]
 mod compare;
 mod each;
+mod loads;
 #[allow(dead_code, reason = "the control plane uses the rest")]
 #[path = "../control_plane/observed.rs"]
 mod observed;

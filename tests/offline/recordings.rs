@@ -119,6 +119,7 @@ fn matches_reality(file: &RecordingFile) -> Result<(), Failed> {
     let mut problems = compare::happened(expect, &reality);
     problems.extend(compare::expected(expect, document));
     problems.extend(compare::compare(document, &reality));
+    problems.extend(crate::loads::outside_their_range(document, &reality, &recording.input));
     if answer.exit != exit_of(&expect.verdict) {
         problems.push(format!("exit {} with {}", answer.exit, expect.verdict));
     }

@@ -1,15 +1,13 @@
 //! Checks on busy clusters how time and memory grow, and that large drains get complete advice.
 
-#[path = "../../benches/busy/cluster.rs"]
-mod cluster;
-
 use std::io::BufWriter;
 use std::process::{Command, Stdio};
 
-use cluster::{Busy, Singles};
 use serde_json::Value;
 use tempfile::NamedTempFile;
 use wait4::Wait4;
+
+use crate::cluster::{self, Busy, Singles};
 
 /// Writes a cluster that is `full` percent full.
 fn cluster_of(nodes: usize, full: u32) -> NamedTempFile {

@@ -8,6 +8,11 @@ mod support {
     pub mod api_server;
 }
 
+#[path = "../../benches/busy/cluster.rs"]
+mod cluster;
+
+#[cfg(target_os = "linux")]
+mod browser;
 mod busy;
 mod faults;
 #[cfg(target_os = "linux")]

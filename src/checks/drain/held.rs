@@ -256,6 +256,6 @@ fn released_late(
             candidate.pod.metadata.finalizers.join(", ")
         )])
         .so("the drain takes that much longer")
-        .fix(Remedy::new("nothing: it ends on its own")),
+        .fix(Remedy::none("nothing: it ends on its own")),
     )
 }

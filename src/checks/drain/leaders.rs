@@ -191,14 +191,9 @@ fn moving(context: &Context<'_>) -> Vec<Finding> {
             .on(node)
             .shown_by(vec![format!("{} holds the lease, on {node}", row.holder)])
             .so("the controllers pause until then. Webhooks and APIs keep working")
-            .fix(Remedy::new("nothing. To watch it:").command(context.kubectl.line([
-                "get",
-                "lease",
-                &row.lease,
-                "-n",
-                &row.namespace,
-                "-w",
-            ])))
+            .fix(Remedy::none("nothing. To watch it:").command(
+                context.kubectl.line(["get", "lease", &row.lease, "-n", &row.namespace, "-w"]),
+            ))
         })
         .collect()
 }

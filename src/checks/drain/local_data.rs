@@ -91,7 +91,7 @@ fn worst(context: &Context<'_>, about: ObjectRef, deleted: &[Deleted<'_, '_>]) -
             let names = distinct(deleted.iter().map(|(_, volume)| volume.name.to_owned()));
             item.fact(format!("volumes: {}", names.join(", ")))
                 .so("the data is deleted with the pod")
-                .fix(Remedy::new(
+                .fix(Remedy::none(
                     "nothing, unless you need the data: --delete-emptydir-data=false makes \
                         kubectl refuse instead",
                 ))

@@ -1,9 +1,8 @@
-//! Computes the document's figures: Ready pods per workload and resource usage per node.
+//! Computes the document's figures: Ready pods per workload.
 
 use crate::checks::count;
-use crate::document::preflight::{NodeLoad, Span, WorkloadLoss};
+use crate::document::preflight::{Span, WorkloadLoss};
 use crate::gpustack::serving::{self, Part};
-use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::Owner;
 use crate::simulation::ids::{CandidateId, WorkloadId};
 use crate::simulation::state::Progress;
@@ -11,12 +10,6 @@ use crate::simulation::trace::{FinalState, Trace};
 
 use super::remaining::{left, left_ready, untouched};
 use super::{Context, leaders, outages};
-
-/// Maximum number of nodes for which node loads are reported.
-const PICTURED: usize = 100;
-
-/// The resources that most often run out.
-const RESOURCES: [&str; 2] = ["cpu", "memory"];
 
 /// Returns the workloads that lose Ready pods, temporarily or not, sorted by fewest pods left.
 pub fn workloads(context: &Context<'_>) -> Vec<WorkloadLoss> {
@@ -129,42 +122,6 @@ pub fn pending_pods(trace: &Trace<'_>) -> Span {
         count(waits.count())
     });
     Span::of(pending)
-}
-
-fn percent((used, all): (i64, i64)) -> i64 {
-    if all > 0 { used.saturating_mul(100) / all } else { 0 }
-}
-
-/// Returns the percentage of a resource that is requested across all nodes.
-fn fullness(placement: &Placement<'_>, resource: &str) -> i64 {
-    let usages = placement.nodes().map(|node| node.usage(resource));
-    percent(usages.fold((0, 0), |sum: (i64, i64), (used, all)| {
-        (sum.0.saturating_add(used), sum.1.saturating_add(all))
-    }))
-}
-
-/// Returns each node's usage of the cluster's scarcest resource, before and after the drain.
-pub fn node_loads(trace: &Trace<'_>) -> Vec<NodeLoad> {
-    let (before, Some(end)) = (&trace.model.placement, trace.final_states.first()) else {
-        return Vec::new();
-    };
-    // If nothing is evicted, the pods on other nodes were not read.
-    if before.size() > PICTURED || !trace.model.removes_anything() || before.pods_known().is_err() {
-        return Vec::new();
-    }
-    let Some(resource) = RESOURCES.into_iter().max_by_key(|resource| fullness(before, resource))
-    else {
-        return Vec::new();
-    };
-    let nodes = before.nodes().zip(end.placement.nodes());
-    nodes
-        .map(|(before, after)| NodeLoad {
-            node: before.name().to_owned(),
-            resource,
-            before: percent(before.usage(resource)),
-            after: percent(after.usage(resource)),
-        })
-        .collect()
 }
 
 /// Returns a scheduling gate in the workload's template that does not belong to Kueue.

@@ -24,6 +24,7 @@ mod issue;
 mod jobs;
 mod judged;
 pub mod leaders;
+mod loads;
 mod local_data;
 mod local_traffic;
 pub mod losses;

@@ -188,9 +188,8 @@ fn appended(mut before: DrainPreflight, turn: DrainPreflight) -> DrainPreflight 
     if before.moving.is_empty() {
         before.moving = turn.moving;
     }
-    for (load, turn) in before.node_loads.iter_mut().zip(turn.node_loads) {
-        load.after = turn.after;
-    }
+    // A later drain starts from a sample of the earlier one's outcomes, so it bounds no load.
+    before.node_loads.clear();
     before.after = turn.after;
 
     before

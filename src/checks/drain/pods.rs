@@ -210,7 +210,7 @@ fn daemon_sets(context: &Context<'_>) -> Vec<Finding> {
         .on(node)
         .shown_by(pods)
         .so("they keep running, and keep their host ports")
-        .fix(Remedy::new("nothing: a drain never evicts them"));
+        .fix(Remedy::none("nothing: a drain never evicts them"));
         found.push(item);
     }
     found

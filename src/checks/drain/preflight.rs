@@ -131,7 +131,10 @@ pub fn judge(
             evictions: merged_rows(traces.iter().map(|trace| rows(trace, !wanted.brief)).collect()),
             losses: judged.losses,
             preempted: super::preemption::lost(context.trace),
-            node_loads: losses::node_loads(context.trace),
+            node_loads: match wanted.brief {
+                true => Vec::new(),
+                false => super::loads::node_loads(context.trace),
+            },
             reboot: models::rebooted(&context, reboot),
             moving: models::moving(&context, &served),
             models: served,

@@ -2,6 +2,7 @@
 //! `--with`, find the GPUStack installation, assess, and print.
 
 use std::path::Path;
+use std::time::Instant;
 
 use crate::checks::assessed::Request;
 use crate::checks::drain::ending::CAUSES;
@@ -9,6 +10,7 @@ use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::files;
 use crate::cluster::input_error::InputError;
 use crate::cluster::kinds::Kind;
+use crate::cluster::progress::Progress;
 use crate::cluster::snapshot::{NotRead, Reason, Snapshot};
 use crate::document::accepted::Accepted;
 use crate::document::finding::{Finding, Severity, Verdict};
@@ -295,6 +297,7 @@ fn judge<Q: Question>(
             Found::One(_) | Found::Several(_) => {}
         }
     }
+    let _working = Progress::new("checking the cluster", Instant::now());
     question.assess(snapshot, &found, request)
 }
 

@@ -22,6 +22,12 @@ impl<'a> Load<'a> {
         Self { pods: 1, requests: resources_fit::pod_requests(pod.spec, None) }
     }
 
+    /// Returns the requested amount of a resource, or 0 if it is unknown.
+    pub fn requested(&self, resource: &str) -> i64 {
+        let amount = self.requests.get(resource).copied().flatten();
+        amount.and_then(|amount| i64::try_from(amount).ok()).unwrap_or(0)
+    }
+
     /// Adds `other` to this load `times` times.
     pub fn add(&mut self, other: &Self, times: usize) {
         for _ in 0..times {

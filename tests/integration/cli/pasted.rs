@@ -89,7 +89,7 @@ fn a_pasted_drain_does_not_run_after_its_dry_run_has_failed() {
 #[test]
 fn a_pasted_block_stops_at_the_first_command_that_fails() {
     let page = out(&preflight(&["cp-1", "--complete", "-f", "examples/two-kueue-replicas.yaml"]));
-    let block = page.split("\n\n").find(|block| block.starts_with("kubectl cordon")).unwrap();
+    let block = page.split("\n\n").find(|block| block.starts_with("  kubectl cordon")).unwrap();
     for (failing, commands_run) in [("cordon*", 1), ("scale*", 2), ("wait*", 3), ("nothing", 4)] {
         assert_eq!(run_failing(block, failing).1.lines().count(), commands_run, "{block}");
     }
@@ -114,7 +114,7 @@ fn a_script_undoes_a_restart_only_if_its_rollout_fails() {
 fn nodes_that_are_drained_one_by_one_are_not_cordoned_for_a_scale_up() {
     let file = "examples/two-kueue-replicas.yaml";
     let page = out(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file]));
-    assert!(page.contains("\nkubectl scale ") && !page.contains("kubectl cordon"), "{page}");
+    assert!(page.contains("\n  kubectl scale ") && !page.contains("kubectl cordon"), "{page}");
 }
 
 #[test]

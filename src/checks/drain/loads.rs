@@ -1,0 +1,87 @@
+//! Computes how a drain can change the resource requests on each node.
+//!
+//! A run binds each replacement to one node, but stands for every run that binds it to an
+//! equivalent node instead. So the node that it picked says nothing about the load. The lower bound
+//! counts only the replacements that have no other node, and the upper bound counts all that can go
+//! there.
+
+use crate::document::preflight::{NodeLoad, Span};
+use crate::kubernetes::scheduling::load::Load;
+use crate::kubernetes::scheduling::{Incoming, Placement};
+use crate::simulation::state::{Progress, Replacement};
+use crate::simulation::trace::{FinalState, Trace};
+
+/// Maximum number of nodes for which loads are reported.
+const MAX_NODES: usize = 100;
+
+/// The resources that most often run out.
+const RESOURCES: [&str; 2] = ["cpu", "memory"];
+
+/// Returns each node's usage of the cluster's scarcest resource, before and after the drain.
+pub(super) fn node_loads(trace: &Trace<'_>) -> Vec<NodeLoad> {
+    let before = &trace.model.placement;
+    // If nothing is evicted, the pods on other nodes were not read.
+    if before.size() > MAX_NODES || !trace.model.removes_anything() || before.pods_known().is_err()
+    {
+        return Vec::new();
+    }
+    let scarcest = RESOURCES.into_iter().max_by_key(|resource| fullness(before, resource));
+    let Some(resource) = scarcest else { return Vec::new() };
+    let runs = trace.final_states.iter().map(|end| requests_after(trace, end, resource));
+    let all_runs = runs.reduce(|all, run| all.into_iter().zip(run).map(|(a, b)| a.or(b)).collect());
+    let loads = before.nodes().zip(all_runs.unwrap_or_default()).map(|(node, after)| {
+        let (requested, allocatable) = node.usage(resource);
+        let [least, most] = [after.least, after.most].map(|amount| percent(amount, allocatable));
+        NodeLoad {
+            node: node.name().to_owned(),
+            resource,
+            before: percent(requested, allocatable),
+            after: most,
+            after_range: Span { least, most },
+        }
+    });
+    loads.collect()
+}
+
+/// Returns the bounds of each node's requests in the runs that `end` stands for.
+fn requests_after(trace: &Trace<'_>, end: &FinalState<'_>, resource: &str) -> Vec<Span> {
+    let usages = Vec::from_iter(end.placement.nodes().map(|node| node.usage(resource)));
+    let mut spans =
+        Vec::from_iter(usages.iter().map(|(used, _)| Span { least: *used, most: *used }));
+    for replacement in end.replacements.iter().filter(|it| it.nodes.len() > 1) {
+        let Progress::Placed { node: picked, .. } = replacement.progress else { continue };
+        let amount = request(trace, replacement, resource);
+        for node in replacement.nodes.iter() {
+            let Some(span) = spans.get_mut(usize::from(node)) else { continue };
+            match node == picked {
+                true => span.least = span.least.saturating_sub(amount),
+                false => span.most = span.most.saturating_add(amount),
+            }
+        }
+    }
+    // The scheduler does not overcommit a node.
+    for (span, (used, allocatable)) in spans.iter_mut().zip(usages) {
+        span.most = span.most.min(allocatable.max(used));
+    }
+    spans
+}
+
+fn request(trace: &Trace<'_>, replacement: &Replacement, resource: &str) -> i64 {
+    match replacement.waiting {
+        Some(id) => Load::of(&Incoming::of(trace.model.waiting[id].pod)).requested(resource),
+        None => trace.model.controllers[replacement.controller].load.requested(resource),
+    }
+}
+
+fn percent(used: i64, all: i64) -> i64 {
+    if all > 0 { used.saturating_mul(100) / all } else { 0 }
+}
+
+/// Returns the percentage of a resource that is requested across all nodes.
+fn fullness(placement: &Placement<'_>, resource: &str) -> i64 {
+    let usages = placement.nodes().map(|node| node.usage(resource));
+    let (used, all) = usages.fold((0, 0), |sum: (i64, i64), (used, all)| {
+        (sum.0.saturating_add(used), sum.1.saturating_add(all))
+    });
+    percent(used, all)
+}

@@ -1,0 +1,57 @@
+//! The pictures that follow the verdict on an HTML page.
+//!
+//! Each module holds one picture: its data, how that is taken from a document, and how it is drawn
+//! with the classes in `pictures.css`. A picture only arranges what the document says. Where the
+//! simulation leaves several outcomes open, it shows all of them or their range.
+
+pub mod grid;
+pub mod moves;
+pub mod steps;
+pub mod tiles;
+
+use crate::render::markup::Markup;
+
+/// A picture that answers a command's question.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Picture {
+    Grid(grid::Grid),
+    Moves(moves::Moves),
+    Tiles(tiles::Tiles),
+    Steps(steps::Steps),
+}
+
+impl Picture {
+    /// Returns the picture as HTML.
+    pub(super) fn html(&self, markup: Markup) -> String {
+        match self {
+            Self::Grid(grid) => grid.html(markup),
+            Self::Moves(moves) => moves.html(markup),
+            Self::Tiles(tiles) => tiles.html(markup),
+            Self::Steps(steps) => steps.html(markup),
+        }
+    }
+}
+
+/// Wraps a drawing in a figure with a title and a legend. All three must already be escaped.
+fn figure(class: &str, title: &str, drawing: &str, legend: &[String]) -> String {
+    let entries: String = legend.iter().map(|entry| format!("<span>{entry}</span>")).collect();
+    let legend = match legend {
+        [] => String::new(),
+        _ => format!("<p class=\"legend\">{entries}</p>\n"),
+    };
+    format!(
+        "<figure class=\"{class}\">\n<figcaption>{title}</figcaption>\n{drawing}{legend}</figure>\n"
+    )
+}
+
+/// Returns a zone's name as a heading. A bare letter or number needs the word in front of it.
+fn zone_title(zone: &str) -> String {
+    if zone.len() <= 2 { format!("zone {zone}") } else { zone.to_owned() }
+}
+
+/// Joins the first `limit` chips, and counts the rest.
+fn chips(all: impl ExactSizeIterator<Item = String>, limit: usize) -> String {
+    let more = all.len().saturating_sub(limit);
+    let more = (more > 0).then(|| format!("<span class=\"faint\">and {more} more</span>"));
+    all.take(limit).chain(more).collect::<Vec<_>>().join(" ")
+}
