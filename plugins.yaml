@@ -10,6 +10,13 @@ plugins:
     background: false
     # The pager keeps the answer on the screen: k9s closes a plugin's screen when it ends.
     args: [-c, 'export KUBECONFIG="$0" COLUMNS="$(tput cols)"; kubectl gpustack-ha drain-preflight "$@" --color=always 2>&1 | less -RKS', $KUBECONFIG, $NAME, --context, $CONTEXT]
+  gpustack-ha-failure:
+    shortCut: Shift-K
+    description: "HA: node failure"
+    scopes: [nodes]
+    command: sh
+    background: false
+    args: [-c, 'export KUBECONFIG="$0" COLUMNS="$(tput cols)"; kubectl gpustack-ha node-failure "$@" --color=always 2>&1 | less -RKS', $KUBECONFIG, $NAME, --context, $CONTEXT]
   gpustack-ha-placement:
     shortCut: Shift-W
     description: "HA: placement"

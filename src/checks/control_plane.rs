@@ -346,5 +346,9 @@ fn taken(snapshot: &Snapshot, plane: &ControlPlane<'_>, nodes: &[String]) -> Vec
             "use the address of another API server until then: --server https://NODE:6443",
         );
     }
+    // Without a quorum, no other node can acquire the lease for the address.
+    if found.iter().all(|known| known.severity < Severity::AtRisk) {
+        found.extend(super::failure::control_plane::virtual_ip(snapshot, nodes));
+    }
     found
 }

@@ -11,6 +11,7 @@ pub mod assessed;
 pub mod budgets;
 pub mod control_plane;
 pub mod drain;
+pub mod failure;
 pub mod leases;
 pub mod pdb;
 pub mod placement;

@@ -11,7 +11,7 @@ const COLUMNS: usize = 80;
 
 /// Command groups in the top-level help. Commands not listed here appear under "More".
 const GROUPS: [(&str, &[&str]); 5] = [
-    ("Before a change", &["drain-preflight", "drain-plan"]),
+    ("Before a change", &["drain-preflight", "drain-plan", "node-failure"]),
     ("During maintenance", &["drain", "stuck", "failover-drill"]),
     ("The current state", &["verify", "placement", "pdb", "leases", "control-plane", "gpu"]),
     ("GPUStack's values", &["values"]),
@@ -30,9 +30,10 @@ command. All flags of one: kubectl gpustack-ha help COMMAND
 ";
 
 /// Two example argument lists per command.
-const OF_COMMANDS: [(&str, [&str; 2]); 19] = [
+const OF_COMMANDS: [(&str, [&str; 2]); 20] = [
     ("drain-preflight", ["cp-1", "--each"]),
     ("drain-plan", ["-l pool=gpu", "-l pool=gpu -o sh > drain.sh"]),
+    ("node-failure", ["gpu-1", "--each --max-downtime 10m"]),
     ("verify", ["", "-A"]),
     ("placement", ["", "-A -o wide"]),
     ("stuck", ["", "-o json"]),

@@ -78,6 +78,14 @@ const TOOLS: &[Tool] = &[
         some: &["drain-plan"],
     },
     Tool {
+        name: "node_failure",
+        about: "What goes down if these nodes fail without warning, for how long, and what to do. \
+            Without nodes, each node of the cluster as if it failed alone.",
+        takes: &[NODES],
+        all: &["node-failure", "--each"],
+        some: &["node-failure"],
+    },
+    Tool {
         name: "verify",
         about: "Whether the cluster survives the loss of any one node, check by check.",
         takes: &[],

@@ -21,6 +21,7 @@ pub mod failover_drill;
 pub mod gpu;
 pub mod leases;
 pub mod mcp;
+pub mod node_failure;
 pub mod pdb;
 pub mod placement;
 pub mod reading;
@@ -70,6 +71,8 @@ questions! {
     DrainPlan(drain_plan::DrainPlanArgs),
     /// Show which drains hang now, why, and how to fix them
     Stuck(stuck::StuckArgs),
+    /// Predict what goes down if nodes fail, and for how long
+    NodeFailure(node_failure::NodeFailureArgs),
     /// Check whether GPUStack survives the loss of any one node
     Verify(verify::VerifyArgs),
     /// Show where replicas run, and what fails with a node

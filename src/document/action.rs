@@ -7,6 +7,8 @@ use serde::{Serialize, Serializer};
 use serde_json::Value;
 
 use crate::document::kubectl::Kubectl;
+use crate::kubernetes::node_lifecycle::OUT_OF_SERVICE;
+use crate::kubernetes::scheduling::Written;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::text::harmless;
 
@@ -34,6 +36,20 @@ pub enum Action {
         object: Object,
         patch: Value,
     },
+    /// A JSON patch, which can change one entry of a list.
+    JsonPatch {
+        object: Object,
+        operations: Value,
+    },
+    /// Adds the out-of-service taint to nodes whose machines are off.
+    MarkOutOfService(Vec<String>),
+    /// Removes that taint.
+    ReturnToService(Vec<String>),
+    /// Deletes an object without waiting for it to disappear.
+    StartDeletion(Object),
+    /// Waits until these VolumeAttachments no longer exist.
+    WaitDetached(Vec<String>),
+    DeleteNodes(Vec<String>),
     /// Sets an annotation, or removes it if `value` is `None`.
     Annotate {
         object: Object,
@@ -108,6 +124,12 @@ impl Object {
     }
 }
 
+/// Returns the arguments of a command on cluster-scoped objects.
+fn named_argv(verb: [&str; 2], names: &[String], rest: &[&str]) -> Vec<String> {
+    let names = names.iter().map(String::as_str);
+    verb.into_iter().chain(names).chain(rest.iter().copied()).map(str::to_owned).collect()
+}
+
 impl Action {
     /// Returns kubectl's arguments without the connection flags, or `None` if the action is not a
     /// single call of kubectl that `drain` may run.
@@ -127,6 +149,23 @@ impl Action {
             Self::Patch { object, patch } => {
                 object.argv("patch", &["--type=merge", "-p", &patch.to_string()])
             }
+            Self::JsonPatch { object, operations } => {
+                object.argv("patch", &["--type=json", "-p", &operations.to_string()])
+            }
+            Self::MarkOutOfService(nodes) => {
+                let taint = Written(&OUT_OF_SERVICE).to_string();
+                named_argv(["taint", "node"], nodes, &[&taint, "--overwrite"])
+            }
+            Self::ReturnToService(nodes) => {
+                named_argv(["taint", "node"], nodes, &[&format!("{}-", OUT_OF_SERVICE.key)])
+            }
+            Self::StartDeletion(object) => {
+                object.argv("delete", &["--wait=false", "--ignore-not-found"])
+            }
+            Self::WaitDetached(names) => {
+                named_argv(["wait", "volumeattachment"], names, &["--for=delete", WAIT_TIMEOUT])
+            }
+            Self::DeleteNodes(nodes) => named_argv(["delete", "node"], nodes, &[]),
             Self::Annotate { object, key, value: Some(value) } => {
                 object.argv("annotate", &[&format!("{key}={value}")])
             }

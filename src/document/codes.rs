@@ -95,6 +95,15 @@ codes! {
     JobInterrupted "job-interrupted": "A Job's pod is evicted.";
     GpuCapacityShort "gpu-capacity-short": "No other node has the accelerators that the \
         replacement requests.";
+    FailureStaysDown "failure-stays-down": "After a node failure, a workload has no Ready pod and \
+        does not recover by itself.";
+    FailureOutage "failure-outage": "After a node failure, a workload has no Ready pod until its \
+        replacement is Ready.";
+    FailureFewerReplicas "failure-fewer-replicas": "After a node failure, a workload keeps a Ready \
+        pod but does not get all of its replicas back by itself.";
+    FailureCallsTimeOut "failure-calls-time-out": "Some calls to a webhook or API go to a failed \
+        node until it is marked unreachable.";
+    ApiAddressMoves "api-address-moves": "The virtual IP of the API moves to another node.";
     NodeAlreadyCordoned "node-already-cordoned": "The node was cordoned before the drain.";
     NodeForgotten "node-forgotten": "A node is drained and still cordoned.";
     AnotherNodeCordoned "another-node-cordoned": "Another node is cordoned, so no replacement is \

@@ -26,6 +26,7 @@ pub mod hindrance;
 pub mod kubectl;
 pub mod leases;
 pub mod models;
+pub mod node_failure;
 pub mod outcome;
 pub mod placement;
 pub mod plan;

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use crate::document::action::Command;
 use crate::document::finding::{Finding, NotAssessed, Verdict};
 use crate::document::header::Header;
 use crate::document::hindrance::Hindrance;
@@ -18,6 +19,9 @@ pub struct StuckNodes {
     pub verdict: Verdict,
     /// Nodes that are cordoned, tainted by a drainer or being deleted, stuck nodes first.
     pub nodes: Vec<HeldNode>,
+    /// Unreachable nodes with pods that are still to be replaced; absent if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub failed_nodes: Vec<FailedNode>,
     /// Findings, worst first.
     pub findings: Vec<Finding>,
     /// Checks that could not be made.
@@ -117,4 +121,39 @@ pub struct LeftPod {
     pub terminating: bool,
     /// What blocks its removal; `null` if nothing does.
     pub why: Option<String>,
+}
+
+/// A node whose kubelet does not respond.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct FailedNode {
+    /// Name of the node.
+    pub node: String,
+    /// Its pods that are still to be replaced, those that need action first.
+    pub waiting: Vec<WaitingPod>,
+    /// The steps that release these pods. The first is a comment that says to make sure that the
+    /// machine is off.
+    #[cfg_attr(test, schemars(with = "Vec<String>"))]
+    pub emergency_steps: Vec<Command>,
+    /// What to do after these steps, once the machine is repaired.
+    #[cfg_attr(test, schemars(with = "Vec<String>"))]
+    pub after_repair: Vec<Command>,
+}
+
+/// A pod on a failed node that is still to be replaced.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct WaitingPod {
+    /// Namespace of the pod.
+    pub namespace: String,
+    /// Name of the pod.
+    pub pod: String,
+    /// Whether the pod is terminating.
+    pub terminating: bool,
+    /// Whether it gets no Ready replacement without the emergency steps.
+    pub needs_action: bool,
+    /// What it waits for, in words that follow its name.
+    pub why: String,
 }

@@ -31,6 +31,7 @@ pub mod eviction;
 pub mod host_paths;
 pub mod host_ports;
 pub mod leases;
+pub mod node_lifecycle;
 pub mod preemption;
 pub mod quantity;
 pub mod readiness;

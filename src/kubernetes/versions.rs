@@ -20,6 +20,9 @@ pub const JOBS_WAIT_FOR_FAILURE: Since = Since(29);
 /// The API server serves ValidatingAdmissionPolicies.
 pub const VALIDATING_POLICIES: Since = Since(30);
 
+/// The node controller waits 50 s for a heartbeat. Earlier versions wait 40 s.
+pub const LONGER_NODE_GRACE_PERIOD: Since = Since(32);
+
 /// The API server serves MutatingAdmissionPolicies.
 pub const MUTATING_POLICIES: Since = Since(36);
 

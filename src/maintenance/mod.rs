@@ -9,4 +9,5 @@
 pub mod drain_plan;
 pub mod drainer_run;
 pub mod each;
+pub mod each_failure;
 pub mod stuck;

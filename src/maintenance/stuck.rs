@@ -1,11 +1,13 @@
 //! The `stuck` command: finds nodes that are being drained and explains what blocks each drain.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
 use crate::catalog::drainers::{self, End, Hold};
 use crate::checks::assessed::{Request as Asked, header, sort};
+use crate::checks::failure::current;
 use crate::checks::{finding, object};
 use crate::cluster::objects::{Node, Pod};
 use crate::cluster::snapshot::Snapshot;
@@ -21,10 +23,11 @@ use crate::document::outcome::DrainOutcome;
 use crate::document::plan::Way;
 use crate::document::preflight::{Action, DrainPreflight, EvictionRow, WorkloadLoss};
 use crate::document::provided::Provided;
-use crate::document::stuck::{GivesUp, HeldNode, HeldState, LeftPod, StuckNodes};
+use crate::document::stuck::{FailedNode, GivesUp, HeldNode, HeldState, LeftPod, StuckNodes};
 use crate::gpustack::install::Found;
 use crate::kubernetes::drain::{DrainFlags, Exception};
 use crate::kubernetes::workloads;
+use crate::simulation::before::Before;
 
 use crate::checks::drain::ending::CAUSES;
 use crate::checks::drain::preflight::{self, Request};
@@ -36,10 +39,11 @@ const WAYS: usize = 5;
 /// Grace period in seconds before a drained node that is still cordoned is reported as forgotten.
 const AT_WORK: i64 = 3600;
 
-/// Returns the names of the nodes that are closed to new pods or are being deleted.
+/// Returns the names of the nodes that are closed to new pods, being deleted or unreachable.
 pub fn held(snapshot: &Snapshot) -> Vec<String> {
     let nodes = snapshot.nodes.seen().iter();
-    let held = nodes.filter(|node| drainers::at_work(snapshot, node).is_some());
+    let held = nodes
+        .filter(|node| drainers::at_work(snapshot, node).is_some() || current::has_failed(node));
     held.map(|node| node.metadata.name.clone()).collect()
 }
 
@@ -77,6 +81,8 @@ pub fn assess(
         findings.extend((state == HeldState::Forgotten).then(|| forgotten(node, &hold, asked)));
         nodes.push(row(snapshot, node, hold, state, drain));
     }
+    let failed_nodes = failed_nodes(snapshot, &nodes, asked);
+    findings.extend(failed_nodes.iter().filter_map(|it| current::blocked(&it.node, &it.waiting)));
     for finding in &mut findings {
         finding.accepted = asked.accept.iter().any(|accepted| accepted.covers(finding));
     }
@@ -89,9 +95,21 @@ pub fn assess(
         header: Header { provided, ..header("StuckNodes", snapshot, found.one()) },
         verdict,
         nodes,
+        failed_nodes,
         findings,
         not_assessed: not_assessed.into_iter().collect(),
     }
+}
+
+/// Returns the unreachable nodes that still have pods to replace. For a node that is being drained,
+/// the plans for that drain apply instead.
+fn failed_nodes(snapshot: &Snapshot, held: &[HeldNode], asked: &Asked) -> Vec<FailedNode> {
+    let before = LazyCell::new(|| Before::new(snapshot));
+    let failed = snapshot.nodes.seen().iter().filter(|node| current::has_failed(node));
+    let names = failed.map(|node| &node.metadata.name);
+    let names = names
+        .filter(|name| held.iter().all(|it| it.node != **name || it.state != HeldState::Stuck));
+    names.filter_map(|name| current::failed_node(&before, name, &asked.kubectl)).collect()
 }
 
 /// Builds the drain request of the controller that is draining this node, or of kubectl by default.

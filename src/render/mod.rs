@@ -34,6 +34,7 @@ mod markup;
 pub mod models;
 pub mod names;
 mod next_node;
+pub mod node_failure;
 mod outages;
 pub mod page;
 pub mod pictures;

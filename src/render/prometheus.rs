@@ -13,6 +13,7 @@ use crate::document::codes::Code;
 use crate::document::each::DrainPreflights;
 use crate::document::finding::{Finding, Severity, Verdict};
 use crate::document::header::Header;
+use crate::document::node_failure::{FailureSummary, NodeFailures};
 use crate::document::stuck::StuckNodes;
 use crate::document::verify::Verification;
 use crate::text::harmless;
@@ -66,6 +67,47 @@ pub fn drains(doc: &DrainPreflights) -> Vec<Metric> {
         },
         read_at("drain-preflight", &doc.header),
     ]
+}
+
+/// Returns the metrics for `node-failure --each` and `--each-zone`.
+pub fn failures(doc: &NodeFailures) -> Vec<Metric> {
+    let rows = || doc.failures.iter();
+    let lasting = rows().map(|row| {
+        let down = row.workloads.iter().filter(|workload| workload.stays_down());
+        failure_series(row, i64::try_from(down.count()).unwrap_or(i64::MAX))
+    });
+    let temporary = rows().map(|row| {
+        let downtimes = row.workloads.iter().filter_map(|workload| workload.downtime_seconds);
+        failure_series(row, downtimes.max().map_or(0, |longest| longest.most.into()))
+    });
+    let verdicts = rows().map(|row| {
+        let mut series = failure_series(row, 1);
+        series.labels.push(("verdict", row.verdict.as_str().to_owned()));
+        series
+    });
+    vec![
+        Metric {
+            name: "gpustack_ha_failure_verdict",
+            help: "Verdict on the failure of the node or zone alone, as a label.",
+            series: verdicts.collect(),
+        },
+        Metric {
+            name: "gpustack_ha_failure_workloads_down",
+            help: "How many workloads may stay without a Ready pod if the node or zone fails.",
+            series: lasting.collect(),
+        },
+        Metric {
+            name: "gpustack_ha_failure_downtime_seconds",
+            help: "The longest outage that ends by itself if the node or zone fails.",
+            series: temporary.collect(),
+        },
+        read_at("node-failure", &doc.header),
+    ]
+}
+
+fn failure_series(row: &FailureSummary, value: i64) -> Series {
+    let label = if row.zone.is_some() { "zone" } else { "node" };
+    Series { labels: vec![(label, row.name().to_owned())], value }
 }
 
 /// Returns the metrics for `stuck`.

@@ -32,6 +32,7 @@ use crate::document::finding::NotAssessed;
 use crate::document::header::{API_VERSION, Header};
 use crate::document::hindrance::Hindrance;
 use crate::document::leases::Leases;
+use crate::document::node_failure::{NodeFailure, NodeFailures};
 use crate::document::placement::Components;
 use crate::document::plan::{FewerReplicas, Way};
 use crate::document::preflight::{DrainPreflight, Span};
@@ -60,6 +61,11 @@ fn schemas() -> BTreeMap<&'static str, Schema> {
         ("failover-drill", output::<DrillReport>("DrillReport", "failover-drill")),
         ("gpu", output::<View<Accelerators>>("AcceleratorStatus", "gpu")),
         ("leases", output::<View<Leases>>("LeaseStatus", "leases")),
+        ("node-failure", output::<NodeFailure>("NodeFailure", "node-failure")),
+        (
+            "node-failures",
+            comparable_output::<NodeFailures>("NodeFailures", "node-failure --each|--each-zone"),
+        ),
         ("pdb", output::<View<Budgets>>("BudgetStatus", "pdb")),
         ("placement", output::<View<Components>>("Placement", "placement")),
         ("snapshot", document::<SnapshotFile>("Snapshot", SNAPSHOT_DESCRIPTION)),

@@ -5,9 +5,10 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::hindrance::Hindrance;
 use crate::document::outcome::DrainOutcome;
-use crate::document::stuck::{GivesUp, HeldNode, HeldState, StuckNodes};
+use crate::document::stuck::{FailedNode, GivesUp, HeldNode, HeldState, StuckNodes};
 use crate::document::words::{NAMED, counted, sentence, some_of, span};
 use crate::render::accepted::reminder;
+use crate::render::node_failure::emergency;
 use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO};
 use crate::render::prometheus::{self, Metric};
 use crate::render::style::Tint;
@@ -38,6 +39,9 @@ impl Report for StuckNodes {
         page.section("Nodes", nodes(self, wide));
         for node in self.nodes.iter().filter(|node| node.state == HeldState::Stuck) {
             page.section("Way out", way_out(node, wide));
+        }
+        for node in &self.failed_nodes {
+            page.section("Failed nodes", failed_node(node, wide));
         }
         page.section("Forgotten", fixes(self));
         if wide {
@@ -105,6 +109,12 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
     }
     more(&forgotten, "is drained and still cordoned", "are drained and still cordoned");
     more(&broken, "is cordoned, but no pod leaves it", "are cordoned, but no pod leaves them");
+    let failed = Vec::from_iter(doc.failed_nodes.iter().map(|node| node.node.clone()));
+    more(
+        &failed,
+        "does not respond, and has pods to replace",
+        "do not respond, and have pods to replace",
+    );
     let text = match said.as_slice() {
         [] if doc.nodes.is_empty() => "No node is cordoned, or being drained or deleted".to_owned(),
         [] => format!(
@@ -203,6 +213,24 @@ fn since(node: &HeldNode) -> String {
         (Some(time), None) => time.clone(),
         (None, None) => "?".to_owned(),
     }
+}
+
+/// Lists what waits for a failed node, and the commands that release it.
+fn failed_node(node: &FailedNode, wide: bool) -> Vec<Block> {
+    let shown = if wide { node.waiting.len() } else { node.waiting.len().min(MANY) };
+    let mut table = Table::new(&["NODE", "POD", "WHY"], 2);
+    for pod in &node.waiting[..shown] {
+        let name = Cell::new(format!("{}/{}", pod.namespace, pod.pod));
+        let name = name.tinted(pod.needs_action.then_some(Tint::Bad));
+        table.push(vec![Cell::new(&node.node), name, Cell::new(&pod.why)], Vec::new());
+    }
+    let mut blocks = vec![table.into()];
+    if shown < node.waiting.len() {
+        let more = counted(node.waiting.len() - shown, "pod");
+        blocks.push(Prose::text(format!("{more} more: -o wide lists each.")).into());
+    }
+    blocks.extend(emergency("To release them", &node.emergency_steps, &node.after_repair));
+    blocks
 }
 
 fn way_out(node: &HeldNode, wide: bool) -> Vec<Block> {

@@ -16,13 +16,15 @@
 //!
 //! Missing data is handled one level up, by repeating the whole simulation for each combination of
 //! assumptions in [`assume`]. [`uncordoned`] and [`successor`] continue from a final state to the
-//! recovered cluster and to the input of the next drain.
+//! recovered cluster and to the input of the next drain. [`failure`] uses the same engine for nodes
+//! that fail.
 
 pub mod api_call;
 pub mod assume;
 pub mod before;
 pub mod chooser;
 pub mod extra_pod;
+pub mod failure;
 pub mod ids;
 pub mod model;
 pub mod pending;

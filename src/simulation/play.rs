@@ -16,6 +16,7 @@
 //! It assumes that up to ten evictions arrive together, and that a terminating backend no longer
 //! serves requests, although it may still admit a replacement that is created immediately.
 
+mod failure;
 mod scheduler;
 mod too_late;
 

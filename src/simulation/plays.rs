@@ -252,10 +252,14 @@ impl<'a, 'b> Plays<'a, 'b> {
         scheduling::full(&state.placement, self.prepared(replacement.controller, incoming), &open)
     }
 
-    /// Simulates the drain once, from start to end.
+    /// Simulates the drain or the failure once, from start to end.
     fn run_once(&self, strategy: Strategy, chooser: &mut Chooser) -> State<'a> {
         let start = initial_state(self.model, chooser);
-        Play::new(self, strategy, chooser).drain(start)
+        let mut run = Play::new(self, strategy, chooser);
+        match &self.model.failure {
+            Some(failure) => run.fail(failure, start),
+            None => run.drain(start),
+        }
     }
 
     /// Returns the score-based runs: all of them if there are few, and a sample otherwise.

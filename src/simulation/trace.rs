@@ -105,11 +105,7 @@ pub fn play<'a>(
     flags: &DrainFlags,
     assume: Assume,
 ) -> Trace<'a> {
-    let model = Model::new(before, pod_templates, nodes, flags, assume);
-    let RunResults { final_states, gaps, victims } = plays::play(&model);
-    let gaps = model.gaps.iter().cloned().chain(gaps).collect();
-    let final_states = final_states.into_iter().map(|end| FinalState::new(&model, end)).collect();
-    Trace { model, final_states, gaps, victims }
+    Trace::from_model(Model::new(before, pod_templates, nodes, flags, assume))
 }
 
 /// Schedules the cluster's waiting pods without draining any node. `draw` selects the random seed.
@@ -160,6 +156,14 @@ fn may_preempt(before: &Before<'_>, nodes: &[String], flags: &DrainFlags) -> boo
 }
 
 impl<'a> Trace<'a> {
+    /// Runs all simulations of a model.
+    pub(super) fn from_model(model: Model<'a>) -> Self {
+        let RunResults { final_states, gaps, victims } = plays::play(&model);
+        let gaps = model.gaps.iter().cloned().chain(gaps).collect();
+        let final_states = final_states.into_iter().map(|end| FinalState::new(&model, end));
+        Self { final_states: final_states.collect(), model, gaps, victims }
+    }
+
     /// Returns how often a condition holds in the final states.
     pub fn outcomes(&self, holds: impl Fn(&FinalState<'a>) -> bool) -> Outcomes {
         let holding = self.final_states.iter().filter(|end| holds(end)).count();

@@ -27,6 +27,11 @@ impl Cluster {
     /// Starts etcd, the API server and the controllers, without the scheduler, and waits until they
     /// answer.
     pub fn start(programs: &Path) -> Self {
+        Self::start_with_flags(programs, [&[], &[]])
+    }
+
+    /// The same, with more flags for the API server and for the controller manager.
+    pub fn start_with_flags(programs: &Path, [server_flags, manager_flags]: [&[&str]; 2]) -> Self {
         let folder = tempfile::tempdir().expect("a folder");
         let authority = Arc::new(Authority::new());
         let path = |name: &str| folder.path().join(name);
@@ -63,7 +68,7 @@ impl Cluster {
         };
         let etcd =
             vec![file("data-dir", "etcd"), "--unsafe-no-fsync".into(), "--log-level=error".into()];
-        let server = vec![
+        let mut server = vec![
             "--etcd-servers=http://127.0.0.1:2379".into(),
             "--bind-address=127.0.0.1".into(),
             "--advertise-address=10.10.255.1".into(),
@@ -82,7 +87,7 @@ impl Cluster {
             file("service-account-key-file", "accounts.pem"),
             file("service-account-signing-key-file", "accounts.key"),
         ];
-        let controllers = vec![
+        let mut controllers = vec![
             file("kubeconfig", "kubeconfig"),
             "--leader-elect=false".into(),
             "--kube-api-qps=200".into(),
@@ -90,6 +95,8 @@ impl Cluster {
             file("service-account-private-key-file", "accounts.key"),
             format!("--controllers=*,-node-ipam-controller{}", cloud_controllers()),
         ];
+        server.extend(server_flags.iter().map(ToString::to_string));
+        controllers.extend(manager_flags.iter().map(ToString::to_string));
         cluster.spawn("server", &etcd);
         cluster.spawn("kube-apiserver", &server);
         let api = Api::new(&cluster.kubeconfig);

@@ -91,10 +91,15 @@ impl Kubelets {
         Self { stop, silent, thread }
     }
 
+    /// Stops the kubelet and the pods of `node`, and leaves it to the node controller to notice.
+    pub fn power_off(&self, node: &str) {
+        self.silent.lock().expect("nodes").insert(node.to_owned());
+    }
+
     /// The kubelet of `node` answers no more: no heartbeat, no confirmed deletion; its Ready
     /// condition becomes Unknown.
     pub fn silence(&self, api: &Api, node: &str) {
-        self.silent.lock().expect("nodes").insert(node.to_owned());
+        self.power_off(node);
         let unknown = json!({"status": {"conditions": [{"type": "Ready", "status": "Unknown", "reason": "NodeStatusUnknown",
             "message": "Kubelet stopped posting node status.", "lastTransitionTime": now()}]}});
         api.strategic_merge(&format!("/api/v1/nodes/{node}/status"), &unknown)

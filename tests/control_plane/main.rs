@@ -22,6 +22,7 @@ mod load;
 mod maintenance;
 mod mirror;
 mod network;
+mod node_failure;
 mod observed;
 mod outcome;
 mod plan;
@@ -72,6 +73,7 @@ fn main() {
         (changes::CHANGES, changes::play),
         (dry_runs::DRY_RUNS, dry_runs::play),
         (in_cluster::IN_CLUSTER, in_cluster::play),
+        (node_failure::NODE_FAILURE, node_failure::play),
         (plan::PLAN, plan::play),
         (advice::ADVICE, advice::play),
         (drainers::DRAINER, drainers::play),
@@ -104,6 +106,7 @@ fn main() {
     let checks = selftest::trials()
         .into_iter()
         .chain([random::selftest(), outcome::selftest()])
+        .chain(node_failure::trials())
         .chain(rights::trials())
         .chain([maintenance::trial(), interrupted::trial(), connection::trial()])
         .chain([changes::trial(), dry_runs::trial(), in_cluster::trial(), plan::trial()])
@@ -115,6 +118,7 @@ fn main() {
     if !observe_only() {
         rows.print();
     }
+    node_failure::print_totals();
     if !viewer::holds() {
         std::process::exit(1);
     }

@@ -97,7 +97,16 @@ fn every_tool_answers_briefly_and_only_reads() {
     let names: Vec<&str> = tools.iter().map(|tool| tool["name"].as_str().unwrap()).collect();
     assert_eq!(
         names,
-        ["drain_preflight", "drain_plan", "verify", "pdb", "placement", "gpu", "explain"]
+        [
+            "drain_preflight",
+            "drain_plan",
+            "node_failure",
+            "verify",
+            "pdb",
+            "placement",
+            "gpu",
+            "explain"
+        ]
     );
     for tool in tools {
         assert_eq!(tool["annotations"]["readOnlyHint"], true);

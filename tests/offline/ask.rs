@@ -40,6 +40,7 @@ const COMMANDS: &[&str] = &[
     "verify",
     "drain-plan",
     "stuck",
+    "node-failure",
 ];
 
 thread_local! {
@@ -112,6 +113,7 @@ impl Input {
             Asked::DrainPreflight(question) => evaluate(question, &connection, snapshot, formats),
             Asked::DrainPlan(question) => evaluate(question, &connection, snapshot, formats),
             Asked::Stuck(question) => evaluate(question, &connection, snapshot, formats),
+            Asked::NodeFailure(question) => evaluate(question, &connection, snapshot, formats),
             Asked::Verify(question) => evaluate(question, &connection, snapshot, formats),
             Asked::Placement(question) => evaluate(question, &connection, snapshot, formats),
             Asked::Pdb(question) => evaluate(question, &connection, snapshot, formats),
@@ -229,7 +231,8 @@ fn evaluate<Q: Question>(
 fn validated(arguments: &[String], answer: Answer) -> Result<Answer, Failed> {
     let Some(document) = &answer.document else { return Ok(answer) };
     let (command, arguments) = command(arguments);
-    let schema = match arguments.iter().any(|argument| argument == "--each") {
+    let schema = match arguments.iter().any(|argument| argument.starts_with("--each")) {
+        true if command == "node-failure" => "node-failures",
         true => "drain-preflights",
         false if arguments.iter().any(|argument| argument == "--by") => "drainer-run",
         false => command,

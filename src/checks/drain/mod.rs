@@ -199,7 +199,7 @@ fn scalable(key: &WorkloadKey) -> bool {
 }
 
 /// Returns the sentence to append to advice that a GitOps controller would revert.
-fn git_reminder(program: Option<&str>) -> String {
+pub(super) fn git_reminder(program: Option<&str>) -> String {
     program.map_or_else(String::new, |program| {
         format!(". Set that in git, too, or {program} undoes it")
     })

@@ -337,7 +337,7 @@ fn with_victims(
 }
 
 /// Returns the findings that occur under every assumption, each in its mildest form.
-fn common(all: &[Vec<Finding>]) -> Vec<Finding> {
+pub(in crate::checks) fn common(all: &[Vec<Finding>]) -> Vec<Finding> {
     let Some((last, all)) = all.split_last() else { return Vec::new() };
     last.iter()
         .filter_map(|finding| {

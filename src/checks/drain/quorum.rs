@@ -26,7 +26,7 @@ pub(super) const CHECKS: &[Check] = &[lost_quorums];
 const MIN_MEMBERS: i64 = 3;
 
 /// Returns the number of members, if the workload may need a quorum.
-fn members(trace: &Trace<'_>, entry: &Workload<'_>) -> Option<i64> {
+pub(in crate::checks) fn members(trace: &Trace<'_>, entry: &Workload<'_>) -> Option<i64> {
     // Strimzi runs Kafka's brokers and controllers in its own kind of StatefulSet.
     let stateful = matches!(entry.key.kind.as_str(), "StatefulSet" | "StrimziPodSet");
     let members = entry.wanted.unwrap_or(entry.pods_before);

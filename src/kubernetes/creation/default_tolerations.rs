@@ -7,6 +7,9 @@ use crate::cluster::objects::{PodSpec, Toleration};
 /// Taints that evict pods from unready and unreachable nodes.
 const TAINTS: [&str; 2] = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
 
+/// The default of `--default-unreachable-toleration-seconds`, and of the same flag for `not-ready`.
+pub const SECONDS: u32 = 300;
+
 /// Adds each default toleration unless the template already covers that taint.
 pub fn add(spec: &mut PodSpec) {
     for taint in TAINTS {
@@ -15,6 +18,7 @@ pub fn add(spec: &mut PodSpec) {
                 key: taint.to_owned(),
                 operator: "Exists".to_owned(),
                 effect: "NoExecute".to_owned(),
+                toleration_seconds: Some(SECONDS.into()),
                 ..Toleration::default()
             });
         }

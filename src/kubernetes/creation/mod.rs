@@ -9,7 +9,7 @@
 //! mutations from the old pod, and [`last_attempt`] reads a ReplicaSet's last creation error.
 //! Webhooks are matched in [`super::admission`].
 
-mod default_tolerations;
+pub(super) mod default_tolerations;
 pub mod injected;
 pub mod last_attempt;
 mod limit_range;

@@ -8,6 +8,7 @@ use crate::cluster::objects::{
     Condition, ContainerStatus, Node, Pod, PodSpec, PodStatus, ResourceList, StringMap,
 };
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::node_lifecycle::Health;
 
 use super::inter_pod_affinity::anti_affinity;
 use super::node_ports::HostPort;
@@ -120,6 +121,7 @@ impl<'a> UsageCache<'a> {
 pub struct NodeState<'a> {
     pub(super) node: &'a Node,
     pub(super) cordoned: bool,
+    pub(super) health: Health,
     /// Pods that the snapshot has on this node, with their usage.
     pub(super) read: Vec<(&'a Pod, Rc<PodUsage<'a>>)>,
     /// Pods that were bound or modified since.
@@ -144,6 +146,7 @@ impl<'a> NodeState<'a> {
         Self {
             node,
             cordoned: node.spec.unschedulable,
+            health: Health::Unchanged,
             read: Vec::new(),
             newer: Vec::new(),
             allocatable,
@@ -170,6 +173,11 @@ impl<'a> NodeState<'a> {
     /// Returns whether the node is cordoned, in the snapshot or by [`NodeState::cordon`].
     pub fn cordoned(&self) -> bool {
         self.cordoned
+    }
+
+    /// Returns whether the node has failed in the simulation.
+    pub fn has_failed(&self) -> bool {
+        self.health != Health::Unchanged
     }
 
     /// Returns the pods on the node.

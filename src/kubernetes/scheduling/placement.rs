@@ -15,6 +15,7 @@ use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Condition, LabelSelector, Node, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::by_label::LabelIndex;
+use crate::kubernetes::node_lifecycle::Health;
 use crate::kubernetes::selectors::matches;
 use crate::kubernetes::versions::{NUMERIC_TOLERATIONS, Version};
 
@@ -575,6 +576,16 @@ impl<'a> Placement<'a> {
     /// there.
     pub fn terminate(&mut self, node: NodeId, namespace: &str, name: &str) -> bool {
         self.change(node, |state| state.set_terminating(namespace, name)).unwrap_or(false)
+    }
+
+    pub fn set_health(&mut self, node: NodeId, health: Health) {
+        self.change(node, |state| state.health = health);
+    }
+
+    /// Returns the nodes whose object was deleted in the simulation.
+    pub(super) fn removed_nodes(&self) -> NodeSet {
+        let removed = self.changed.iter().filter(|(_, state)| state.health == Health::Deleted);
+        removed.map(|(node, _)| *node).collect()
     }
 
     pub fn cordon(&mut self, node: NodeId) {

@@ -109,6 +109,11 @@ impl Refusal {
         self.plugin.volumes
     }
 
+    /// Returns whether a topology spread constraint counts too many pods in the node's domain.
+    pub fn for_spread(&self) -> bool {
+        self.plugin == super::topology_spread::PLUGIN && self.resolvable
+    }
+
     /// Returns whether the anti-affinity of existing pods caused the rejection.
     pub fn by_pods_there(&self) -> bool {
         self.words == EXISTING_ANTI_AFFINITY

@@ -6,6 +6,7 @@ use std::fmt;
 use std::sync::LazyLock;
 
 use crate::cluster::objects::{Taint, Toleration};
+use crate::kubernetes::node_lifecycle::Health;
 
 use super::{Decision, NodeChoice, NodeState, Placement, Plugin};
 
@@ -74,6 +75,7 @@ impl NodeState<'_> {
             .iter()
             .filter(move |taint| !by_cordon(taint))
             .chain(self.cordoned.then(|| &*CORDON))
+            .chain(self.health.taints().map(|taint| -> &Taint { taint }))
     }
 }
 
@@ -119,6 +121,9 @@ pub(super) fn least_tolerated<'n>(
 
 /// Rejects a node with an untolerated `NoSchedule` or `NoExecute` taint.
 pub(super) fn filter(node: &NodeState<'_>, choice: &NodeChoice, comparisons: bool) -> Decision {
+    if node.health == Health::Deleted {
+        return PLUGIN.refuses("node(s) were deleted");
+    }
     match least_tolerated(node, choice, comparisons) {
         Some((Tolerance::No, taint)) => {
             PLUGIN.refuses(format!("node(s) had untolerated taint(s): {}", Written(taint)))

@@ -22,7 +22,7 @@ use super::{
     Decision, Filter, Incoming, NodeSet, NodeState, Placement, Plugin, Undecided, taint_toleration,
 };
 
-const PLUGIN: Plugin = Plugin::new("PodTopologySpread").with_pods();
+pub(super) const PLUGIN: Plugin = Plugin::new("PodTopologySpread").with_pods();
 
 /// The current pod counts of a hard spread constraint.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -263,6 +263,7 @@ impl<'a> Constraint<'a> {
             "Honor" => nodes.split(&placement.matching_node_affinity(incoming.spec)).1,
             _ => nodes.clone(),
         };
+        self.eligible.subtract(&placement.removed_nodes());
         if self.spec.node_taints_policy.as_deref() == Some("Honor") {
             let choice = NodeChoice::of(incoming.spec);
             for index in self.eligible.clone().iter() {

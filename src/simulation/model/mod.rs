@@ -14,6 +14,7 @@
 mod budgets;
 mod deletion_blockers;
 mod evicted;
+mod failure;
 mod owners;
 mod pod_templates;
 mod refusals;
@@ -23,12 +24,14 @@ mod serving;
 pub(super) use budgets::counted;
 pub use deletion_blockers::DeletionBlocker;
 pub use evicted::{Candidate, Evicted};
+pub use failure::Failure;
 pub use owners::POD;
 pub use pod_templates::{Effort, PodTemplates, next_spec};
 pub use refusals::{Removal, Start};
 
 use std::collections::BTreeSet;
 use std::ops::Deref;
+use std::rc::Rc;
 
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{ApiService, CustomResourceDefinition, Pod, PodDisruptionBudget};
@@ -325,6 +328,8 @@ pub struct Model<'a> {
     pub names: &'a List<CandidateId, String>,
     /// Facts that were not read or are not modelled.
     pub gaps: Gaps,
+    /// Set if the nodes fail instead of being drained.
+    pub failure: Option<Rc<Failure<'a>>>,
 }
 
 type Gaps = BTreeSet<Gap>;
@@ -350,7 +355,16 @@ impl<'a> Model<'a> {
         flags: &DrainFlags,
         assume: Assume,
     ) -> Self {
-        let (mut evicted, mut gaps) = Evicted::find(before, pod_templates, nodes, flags, assume);
+        let (evicted, gaps) = Evicted::find(before, pod_templates, nodes, flags, assume);
+        Self::from_candidates(evicted, gaps, pod_templates)
+    }
+
+    /// Runs the passes that follow the collection of the candidates.
+    fn from_candidates(
+        mut evicted: Evicted<'a>,
+        mut gaps: Gaps,
+        pod_templates: &'a PodTemplates,
+    ) -> Self {
         let owners = Owners::of(&evicted, pod_templates);
         let serving = Serving::of(&evicted, &owners);
         let budgets = Budgets::over(&evicted, &owners, pod_templates);
@@ -379,10 +393,11 @@ impl<'a> Model<'a> {
             budget.candidates.iter().for_each(|pod| evicted.candidates[*pod].budgets.push(id));
         }
         controllers.iter_mut().zip(starts).for_each(|(controller, start)| controller.start = start);
-        let later = pod_templates.later.iter().filter_map(|name| before.placement.index(name));
+        let later = pod_templates.later.iter().filter_map(|name| evicted.placement.index(name));
+        let later = later.collect();
         Self {
             evicted,
-            later: later.collect(),
+            later,
             effort: pod_templates.effort,
             controllers,
             workloads,
@@ -399,6 +414,7 @@ impl<'a> Model<'a> {
             waiting,
             names: &pod_templates.names,
             gaps,
+            failure: None,
         }
     }
 

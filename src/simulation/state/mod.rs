@@ -21,6 +21,7 @@ use crate::kubernetes::scheduling::{
     self, Decision, Decisions, Incoming, NodeSet, Occupant, Placement,
 };
 
+use super::failure::Timeline;
 use super::ids::{
     BackendId, BudgetId, CandidateId, ControllerId, List, ReplacementId, WaitingId, WorkloadId,
 };
@@ -203,6 +204,8 @@ pub struct State<'a> {
     pub new_templates_fail: bool,
     /// Candidates whose eviction was rejected at first, but whose operator then unblocked them.
     pub unblocked_by_operator: BTreeSet<CandidateId>,
+    /// Empty in a drain.
+    pub timeline: Timeline<'a>,
 }
 
 /// Ignores the placement, which is derived from the other fields.
@@ -227,6 +230,7 @@ impl PartialEq for State<'_> {
             judges_refuse,
             new_templates_fail,
             unblocked_by_operator,
+            timeline: _,
         } = self;
         *turn == other.turn
             && *round == other.round
@@ -295,6 +299,7 @@ impl<'a> State<'a> {
             judges_refuse: false,
             new_templates_fail: false,
             unblocked_by_operator: BTreeSet::new(),
+            timeline: Timeline::default(),
         };
         for (turn, cordon) in model.cordons.iter().enumerate() {
             // kubectl prints a failed cordon but continues to drain.
@@ -358,9 +363,10 @@ impl<'a> State<'a> {
         let namespace = entry.template.map_or("", |template| template.namespace);
         entry.single_node.iter().any(|(claim, certain)| {
             (*certain || model.assume.worst(Class::Nodes))
-                && self.placement.ids().any(|other| {
-                    other != node && self.placement.node(other).uses_claim(namespace, claim)
-                })
+                && (self.timeline.attached.contains(&controller)
+                    || self.placement.ids().any(|other| {
+                        other != node && self.placement.node(other).uses_claim(namespace, claim)
+                    }))
         })
     }
 

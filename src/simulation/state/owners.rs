@@ -95,7 +95,9 @@ impl<'a> State<'a> {
             }
         }
         for (candidate, charge) in &rationed.candidates {
-            if matches!(self.fates[*candidate], PodFate::Gone(_)) {
+            if matches!(self.fates[*candidate], PodFate::Gone(_))
+                || self.timeline.uncharged.contains(candidate)
+            {
                 since.subtract(charge);
             }
         }
@@ -233,6 +235,7 @@ impl<'a> State<'a> {
                 PodFate::Here | PodFate::Failed(_) => {
                     let pod = model.candidates[*other].pod;
                     model.leaves(&model.candidates[*other])
+                        && !self.placement.node(model.candidates[*other].node).has_failed()
                         && pod.ready()
                         && !pod.metadata.terminating()
                 }

@@ -1,0 +1,132 @@
+//! Suggests what to change before a failure. The command simulates each suggested command, and falls
+//! back to the words alone if it does not help.
+
+use serde_json::json;
+
+use crate::catalog::operators::writes_back;
+use crate::checks::{at_least, autoscaler};
+use crate::document::action::{Action, Command, Object};
+use crate::document::finding::Remedy;
+use crate::document::node_failure::{RecoveryCause as Cause, WorkloadRecovery};
+use crate::gpustack::serving::{self, Part};
+use crate::gpustack::values;
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::extra_pod::{self, Method, can_add_pod};
+
+use super::Context;
+use super::unreplaced::MODEL;
+
+/// Returns the best remedy for a workload's loss, and the alternatives in the order to try them.
+pub(super) fn remedies(
+    context: &Context<'_>,
+    key: &WorkloadKey,
+    row: &WorkloadRecovery,
+) -> (Remedy, Vec<Remedy>) {
+    let in_words = Remedy::new(in_words(row));
+    let command = match row.cause {
+        Cause::Spread => honor_taints(context, key),
+        Cause::ControlPlane | Cause::DaemonSet | Cause::JobFails => None,
+        _ => extra_replica(context, key, row),
+    };
+    match command {
+        Some(command) => (command, vec![in_words]),
+        None => (in_words, Vec::new()),
+    }
+}
+
+fn in_words(row: &WorkloadRecovery) -> String {
+    let name = &row.name;
+    match row.cause {
+        _ if row.kind == MODEL => {
+            format!("in GPUStack, run another replica of {name} on another worker")
+        }
+        Cause::Toleration if row.before > 1 => {
+            format!("spread the replicas of {name} over more nodes")
+        }
+        Cause::Toleration | Cause::NotReady => format!(
+            "to replace {name} sooner, lower its tolerationSeconds for node.kubernetes.io/unreachable"
+        ),
+        Cause::Preempted => format!("add capacity, or raise the priority of {name}"),
+        Cause::Terminating | Cause::VolumeAttached => {
+            "keep the emergency steps ready, or automate them with a fencing controller".to_owned()
+        }
+        Cause::ToleratesFailure => {
+            format!("limit the tolerations of {name} to the taints that it needs")
+        }
+        Cause::EvictionsPaused => {
+            "label the nodes that can fail together as a zone of their own".to_owned()
+        }
+        Cause::VolumePinned => {
+            format!("replicate the data of {name}, or use storage that other nodes can reach")
+        }
+        Cause::Spread => format!("set nodeTaintsPolicy: Honor in the spread constraints of {name}"),
+        Cause::Unschedulable | Cause::NotRunning => format!("add a node that can run {name}"),
+        Cause::Quota => {
+            format!("raise the quota of namespace {} by one pod of {name}", row.namespace)
+        }
+        Cause::Webhook => "run the webhook's pods on more nodes".to_owned(),
+        Cause::WebhookDeadlock => {
+            "exclude the namespaces of the webhooks' own pods from the webhooks".to_owned()
+        }
+        Cause::Rejected => format!("fix what rejects new pods of {name}"),
+        Cause::JobFails => "raise its backoffLimit".to_owned(),
+        Cause::NotRecreated => format!("run {name} under a controller, such as a Deployment"),
+        Cause::Operator => format!("check how the operator of {name} handles a failed node"),
+        Cause::DaemonSet => format!("run {name} on more nodes"),
+        Cause::ControlPlane => "run three control-plane nodes that do not fail together".to_owned(),
+    }
+}
+
+/// Advises one more replica, if the workload is known to tolerate it.
+fn extra_replica(
+    context: &Context<'_>,
+    key: &WorkloadKey,
+    row: &WorkloadRecovery,
+) -> Option<Remedy> {
+    let snapshot = context.snapshot;
+    can_add_pod(snapshot, key, Method::Scale).ok()?;
+    let replicas = extra_pod::desired_replicas(snapshot, key)?.checked_add(1)?;
+    if let Some(scaler) = autoscaler(snapshot, key) {
+        return Some(at_least(context.kubectl, scaler, replicas));
+    }
+    let deployment = snapshot.deployments.find(&key.namespace, &key.name)?;
+    if deployment.metadata.controller().is_some() {
+        return None;
+    }
+    let component_key = context.install.and_then(|install| {
+        let id = install.component_of(&key.namespace, &key.name)?;
+        values::replicas(install.home()?, id, u32::try_from(replicas).ok()?)
+    });
+    let part_key = serving::part(snapshot, key).and_then(Part::replicas_key);
+    let text = format!("run {replicas} replicas of {}{}:", row.name, git_reminder(context, key));
+    let scale = Command::new(context.kubectl, Action::Scale { targets: key.into(), replicas });
+    let values_key = component_key.or(part_key.map(|path| format!("{path}: {replicas}")));
+    Some(Remedy::new(text).command(scale.to_string()).values_key(values_key))
+}
+
+/// Advises that a Deployment's spread constraints ignore tainted nodes. That starts a rollout, so it
+/// needs the same evidence as a restart.
+fn honor_taints(context: &Context<'_>, key: &WorkloadKey) -> Option<Remedy> {
+    can_add_pod(context.snapshot, key, Method::Rollout).ok()?;
+    let constraints = &extra_pod::template(context.snapshot, key)?.spec.topology_spread_constraints;
+    let strict =
+        constraints.iter().enumerate().filter(|(_, it)| it.when_unsatisfiable == "DoNotSchedule");
+    let operations = strict.map(|(index, _)| {
+        let path =
+            format!("/spec/template/spec/topologySpreadConstraints/{index}/nodeTaintsPolicy");
+        json!({"op": "add", "path": path, "value": "Honor"})
+    });
+    let object =
+        Object { resource: "deployment", namespace: key.namespace.clone(), name: key.name.clone() };
+    let patch = Action::JsonPatch { object, operations: operations.collect() };
+    let text = format!(
+        "let the spread of {} ignore failed nodes, which starts a rollout{}:",
+        key.name,
+        git_reminder(context, key)
+    );
+    Some(Remedy::new(text).command(Command::new(context.kubectl, patch).to_string()))
+}
+
+fn git_reminder(context: &Context<'_>, key: &WorkloadKey) -> String {
+    crate::checks::drain::git_reminder(writes_back(context.snapshot, key))
+}

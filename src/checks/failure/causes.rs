@@ -1,0 +1,269 @@
+//! Explains when a workload recovers from a failure, or what it waits for.
+
+use crate::checks::count;
+use crate::cluster::ids::NodeId;
+use crate::cluster::objects::Pod;
+use crate::document::node_failure::RecoveryCause as Cause;
+use crate::document::words::{NAMED, some_in_words};
+use crate::kubernetes::node_lifecycle::Tainting;
+use crate::kubernetes::scheduling::{self, Decision, Refusal};
+use crate::kubernetes::workloads::{Owner, job, replica_set};
+use crate::simulation::api_call::ApiCall;
+use crate::simulation::failure::{Arrival, Delay};
+use crate::simulation::ids::{CandidateId, ControllerId, ReplacementId, WorkloadId};
+use crate::simulation::model::Controller;
+use crate::simulation::state::{Progress, State};
+
+use super::Context;
+
+/// A cause, and the same in words.
+type Explanation = (Cause, String);
+
+fn explain(cause: Cause, why: impl Into<String>) -> Explanation {
+    (cause, why.into())
+}
+
+/// Explains the time of an automatic recovery, given the last replacement that it needs.
+pub(super) fn of_delay(
+    context: &Context<'_>,
+    id: WorkloadId,
+    last: Option<&Arrival>,
+) -> Explanation {
+    let (model, failure) = (context.model, context.failure);
+    let Some(last) = last else { return explain(Cause::NotReady, "its pod there is not Ready") };
+    let lost = model.workloads[id].members.iter().filter(|it| !model.candidates[**it].victim);
+    let Some(toleration) = lost.filter_map(|pod| failure.tolerations[*pod]).max() else {
+        return explain(Cause::Preempted, "a replacement of higher priority preempts its pod");
+    };
+    match last.delay {
+        Some(Delay::Quota) => {
+            explain(Cause::Quota, "its quota counts the Terminating pod at first")
+        }
+        Some(Delay::Webhook) => explain(Cause::Webhook, "it waits for a webhook's replacement"),
+        Some(Delay::Volume) => explain(Cause::VolumeAttached, "its volume is detached after 6 min"),
+        Some(Delay::Scheduling) => {
+            explain(Cause::Unschedulable, "its replacement is Pending at first")
+        }
+        None => {
+            let notice = failure.detection.most.saturating_sub(failure.timers.monitor_period);
+            let startup = failure.startup[id].filter(|startup| startup.most > 30);
+            let startup =
+                startup.map(|it| format!(", {} to start", it.about())).unwrap_or_default();
+            explain(
+                Cause::Toleration,
+                format!("{notice} s to notice, {toleration} s tolerated{startup}"),
+            )
+        }
+    }
+}
+
+/// Explains why a workload lacks a Ready pod in `state`.
+pub(super) fn of_waiting<'a>(
+    context: &Context<'a>,
+    state: &State<'a>,
+    id: WorkloadId,
+) -> Explanation {
+    if context.failure.stops_control_plane {
+        return explain(Cause::ControlPlane, "the control plane is down");
+    }
+    let model = context.model;
+    let mut found: Vec<Explanation> = Vec::new();
+    for pod in model.workloads[id].members.iter().copied() {
+        let candidate = &model.candidates[pod];
+        if !replica_set::active(candidate.pod) || candidate.victim && state.fates[pod].stands() {
+            continue;
+        }
+        match state.replacements.find(|replacement| replacement.replaces == Some(pod)) {
+            Some(new) if state.ready(model, &state.replacements[new]) => {}
+            Some(new) => found.push(of_replacement(context, state, new)),
+            None if state.fates[pod].stands() => found.push(of_undeleted_pod(context, state, pod)),
+            None => found.extend(
+                model.controller_of(pod).map(|it| of_missing_replacement(it, candidate.pod, state)),
+            ),
+        }
+    }
+    // A higher ordinal that waits for a lower one says nothing about the cause.
+    let first = found.into_iter().min_by_key(|(cause, _)| *cause == Cause::Terminating);
+    first.unwrap_or_else(|| explain(Cause::NotRunning, "its replacement does not become Ready"))
+}
+
+fn of_undeleted_pod<'a>(context: &Context<'a>, state: &State<'a>, pod: CandidateId) -> Explanation {
+    let candidate = &context.model.candidates[pod];
+    if let Some(rejected) =
+        of_rejected_request(context, state, &candidate.removal.end, "its deletion")
+    {
+        return rejected;
+    }
+    if context.failure.tolerations[pod].is_none() {
+        return explain(Cause::ToleratesFailure, "it tolerates an unreachable node with no limit");
+    }
+    let node = context.model.node_of(candidate);
+    let zone = context.failure.zones.iter().find(|zone| zone.failed.contains(&node));
+    match zone.map(|zone| (zone, zone.tainting)) {
+        Some((zone, Tainting::Paused)) => explain(
+            Cause::EvictionsPaused,
+            format!("evictions pause with {} of {} nodes down", zone.not_ready, zone.size),
+        ),
+        Some((_, Tainting::Never)) => {
+            explain(Cause::EvictionsPaused, "the node controller evicts no pod")
+        }
+        _ => explain(Cause::Webhook, "a webhook without an endpoint rejects the node's taint"),
+    }
+}
+
+fn of_missing_replacement(
+    controller: &Controller<'_>,
+    pod: &Pod,
+    state: &State<'_>,
+) -> Explanation {
+    if let Owner::Job(owner) = controller.owner {
+        let lost = controller.members.iter().filter(|pod| !state.fates[**pod].stands()).count();
+        let (judgement, _) = job::judgements(owner, true);
+        if job::fails(owner, judgement, count(lost)) || job::gives_up_index(owner, pod, judgement) {
+            return explain(Cause::JobFails, "the Job fails");
+        }
+    }
+    match &controller.why_none {
+        Some(why) if controller.unknown => explain(Cause::Operator, why),
+        Some(why) => explain(Cause::NotRecreated, why),
+        None if controller.members.iter().any(|pod| state.fates[*pod].is_terminating()) => {
+            explain(Cause::Terminating, "its pod stays Terminating")
+        }
+        None => explain(Cause::NotRecreated, "its controller does not replace the pod"),
+    }
+}
+
+fn of_replacement<'a>(context: &Context<'a>, state: &State<'a>, id: ReplacementId) -> Explanation {
+    let (model, replacement) = (context.model, &state.replacements[id]);
+    let controller = &model.controllers[replacement.controller];
+    match replacement.progress {
+        Progress::NotCreated => {
+            let creation = &controller.start.creation;
+            let deadlock = of_deadlock(context, state, replacement.controller);
+            let quota = state.over_quota(model, replacement.controller);
+            deadlock
+                .or_else(|| of_rejected_request(context, state, creation, "its replacement"))
+                .or(quota.map(|why| (Cause::Quota, why)))
+                .unwrap_or_else(|| {
+                    explain(Cause::Terminating, "a pod with a lower ordinal is not Ready")
+                })
+        }
+        Progress::Gated => explain(Cause::Operator, "a scheduling gate holds its replacement"),
+        Progress::Pending | Progress::Nominated { .. } => {
+            of_rejected_request(context, state, &controller.start.binding, "its binding")
+                .unwrap_or_else(|| of_pending_pod(context, state, id))
+        }
+        Progress::Placed { node, crashes } => of_scheduled_pod(context, controller, node, crashes),
+    }
+}
+
+/// Follows the webhooks that reject a controller's pods, and then those that reject the pods of each
+/// such webhook. If that leads back to a controller, nothing on the way ever starts.
+fn of_deadlock<'a>(
+    context: &Context<'a>,
+    state: &State<'a>,
+    start: ControllerId,
+) -> Option<Explanation> {
+    let model = context.model;
+    let (mut path, mut names) = (vec![start], Vec::new());
+    loop {
+        let mut down = state.unanswered(model, &model.controllers[*path.last()?].start.creation);
+        let hook = down.next()?;
+        let next = *model.backends[hook.backend?].controllers.first()?;
+        names.push(hook.configured.webhook.name.clone());
+        if let Some(position) = path.iter().position(|controller| *controller == next) {
+            let why = match &names[position..] {
+                [name] if position == 0 => {
+                    format!("its own webhook {name} rejects its replacement")
+                }
+                [name] => format!("it waits for webhook {name}, which rejects its own pods"),
+                cycle => {
+                    format!("webhooks {} reject each other's pods", some_in_words(cycle, NAMED))
+                }
+            };
+            return Some((Cause::WebhookDeadlock, why));
+        }
+        path.push(next);
+    }
+}
+
+fn of_rejected_request<'a>(
+    context: &Context<'a>,
+    state: &State<'a>,
+    request: &ApiCall,
+    what: &str,
+) -> Option<Explanation> {
+    if state.admits(context.model, request) {
+        return None;
+    }
+    Some(match (state.unanswered(context.model, request).next(), &request.refused) {
+        (Some(hook), _) => {
+            let name = &hook.configured.webhook.name;
+            explain(Cause::Webhook, format!("webhook {name} is down and rejects {what}"))
+        }
+        (None, Some(why)) => explain(Cause::Rejected, why),
+        (None, None) => explain(Cause::Rejected, format!("the API server may reject {what}")),
+    })
+}
+
+fn of_scheduled_pod(
+    context: &Context<'_>,
+    controller: &Controller<'_>,
+    node: NodeId,
+    crashes: bool,
+) -> Explanation {
+    if context.failure.nodes.contains(node) {
+        return explain(
+            Cause::ToleratesFailure,
+            "its replacement can be scheduled on the failed node",
+        );
+    }
+    match (controller.obstacle(node), &controller.never_ready, controller.single_node.first()) {
+        (Some(obstacle), ..) if crashes => explain(Cause::NotRunning, &obstacle.why),
+        _ if crashes => explain(Cause::NotRunning, "its host port is in use on the other node"),
+        (_, Some(never), _) => explain(Cause::NotRunning, &never.reason),
+        (.., Some((claim, _))) => {
+            explain(Cause::VolumeAttached, format!("the volume of claim {claim} stays attached"))
+        }
+        _ => explain(Cause::NotRunning, "its replacement does not become Ready"),
+    }
+}
+
+/// Explains a Pending replacement by the nodes that come closest to fitting it.
+fn of_pending_pod<'a>(context: &Context<'a>, state: &State<'a>, id: ReplacementId) -> Explanation {
+    let incoming = state.incoming(context.model, id);
+    let decisions = incoming.map(|pod| scheduling::decide_all(&state.placement, &pod));
+    let mut refusals: Vec<(Refusal, usize)> = Vec::new();
+    for (decision, nodes) in decisions.into_iter().flatten() {
+        let healthy = nodes.split(&context.failure.nodes).0.len();
+        match decision {
+            Decision::Refused(refusal) if healthy > 0 => refusals.push((refusal, healthy)),
+            Decision::Unknown(why) if healthy > 0 => {
+                return explain(Cause::Unschedulable, format!("it may not fit: {why}"));
+            }
+            _ => {}
+        }
+    }
+    let closest = refusals.into_iter().max_by_key(|(refusal, nodes)| {
+        (refusal.for_spread(), refusal.resolvable, refusal.for_volume(), *nodes)
+    });
+    match closest.map(|(refusal, _)| refusal) {
+        None => explain(Cause::Unschedulable, "no other node can take its replacement"),
+        Some(refusal) if refusal.for_spread() => {
+            explain(Cause::Spread, "its spread constraint still counts the failed node")
+        }
+        Some(refusal) if !refusal.lacks.is_empty() => {
+            let lacks = refusal.lacks.join(" and ");
+            explain(Cause::Unschedulable, format!("no other node has enough free {lacks}"))
+        }
+        Some(refusal) if refusal.for_volume() && refusal.resolvable => {
+            explain(Cause::VolumeAttached, refusal.words)
+        }
+        Some(refusal) if refusal.for_volume() => {
+            explain(Cause::VolumePinned, "no other node can use its volume")
+        }
+        Some(refusal) => {
+            explain(Cause::Unschedulable, format!("it stays Pending: {}", refusal.words))
+        }
+    }
+}

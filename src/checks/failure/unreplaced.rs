@@ -1,0 +1,99 @@
+//! Rows for the pods that no controller replaces on another node: those of DaemonSets, those of
+//! GPUStack's models, and those without a controller.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::checks::count;
+use crate::cluster::objects::Pod;
+use crate::document::finding::Certainty;
+use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
+use crate::document::preflight::Span;
+use crate::gpustack::models;
+use crate::kubernetes::workloads::{WorkloadKey, replica_set};
+use crate::simulation::model::POD;
+
+use super::Context;
+use super::workloads::Row;
+
+/// The kind of a model that GPUStack runs in pods without a controller.
+pub(super) const MODEL: &str = "Model";
+
+pub(super) fn rows(context: &Context<'_>) -> Vec<Row> {
+    let mut rows = Vec::new();
+    let mut daemon_sets: BTreeMap<WorkloadKey, i64> = BTreeMap::new();
+    let mut models: BTreeMap<WorkloadKey, (&Pod, BTreeSet<&str>)> = BTreeMap::new();
+    for candidate in context.model.candidates.iter().filter(|candidate| !candidate.victim) {
+        let pod = candidate.pod;
+        if !replica_set::active(pod) || pod.mirror() {
+            continue;
+        }
+        match (pod.metadata.controller(), models::of(pod)) {
+            (Some(owner), _) if owner.kind == "DaemonSet" && owner.group() == "apps" => {
+                *daemon_sets.entry(key(&owner.kind, pod, &owner.name)).or_default() +=
+                    i64::from(pod.ready());
+            }
+            (Some(_), _) => {}
+            (None, Some(model)) => {
+                let entry = models.entry(key(MODEL, pod, model.model));
+                let (_, instances) = entry.or_insert((pod, BTreeSet::new()));
+                instances.extend((pod.status.phase == "Running").then_some(model.instance));
+            }
+            (None, None) => {
+                let (key, before) = (key(POD, pod, &pod.metadata.name), i64::from(pod.ready()));
+                rows.push(row(context, key, [before, 0], RecoveryCause::NotRecreated));
+            }
+        }
+    }
+    for (key, lost) in daemon_sets {
+        let pods = context.model.before.of_workload(&key);
+        let ready = pods.iter().flat_map(|made| &made.pods).filter(|pod| pod.ready);
+        let before = count(ready.count()).max(lost);
+        rows.push(row(context, key, [before, before - lost], RecoveryCause::DaemonSet));
+    }
+    let failed: Vec<&str> = context.nodes.iter().map(String::as_str).collect();
+    for (key, (pod, lost)) in models {
+        let left =
+            count(models::elsewhere(context.snapshot, pod, &failed).map_or(0, |it| it.len()));
+        rows.push(row(context, key, [left + count(lost.len()), left], RecoveryCause::Operator));
+    }
+    rows
+}
+
+fn key(kind: &str, pod: &Pod, name: &str) -> WorkloadKey {
+    let namespace = pod.metadata.namespace.to_string();
+    WorkloadKey { kind: kind.to_owned(), namespace, name: name.to_owned() }
+}
+
+fn row(
+    context: &Context<'_>,
+    key: WorkloadKey,
+    [before, left]: [i64; 2],
+    cause: RecoveryCause,
+) -> Row {
+    // GPUStack's server moves the instances of a silent worker after 300 s, by its own scheduler
+    // (`GPUSTACK_MODEL_INSTANCE_RESCHEDULE_GRACE_PERIOD`).
+    let may_be_restored = cause == RecoveryCause::Operator;
+    let why = match cause {
+        RecoveryCause::Operator => "GPUStack may start it on another worker after 5 min",
+        RecoveryCause::DaemonSet => "a DaemonSet's pod belongs to its node",
+        _ => "no controller recreates it",
+    };
+    let recovery = WorkloadRecovery {
+        kind: key.kind,
+        namespace: key.namespace,
+        name: key.name,
+        role: None,
+        before,
+        lowest: left,
+        after: Span { least: left, most: if may_be_restored { before } else { left } },
+        recovery: Recovery::NodeReturns,
+        certainty: if may_be_restored { Certainty::Possible } else { Certainty::Certain },
+        recovery_seconds: None,
+        downtime_seconds: None,
+        includes_startup: false,
+        cause,
+        why: why.to_owned(),
+        is_dependency: false,
+    };
+    Row { recovery, id: None, ends: vec![left; context.trace.final_states.len()], may_be_restored }
+}

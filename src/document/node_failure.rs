@@ -1,0 +1,249 @@
+//! The results of `node-failure`.
+
+use serde::Serialize;
+
+use crate::document::action::Command;
+use crate::document::finding::{Certainty, Finding, NotAssessed, Verdict};
+use crate::document::harm::{Harm, HarmClass};
+use crate::document::header::Header;
+use crate::document::preflight::Span;
+use crate::document::seconds::Seconds;
+
+/// The prediction for nodes that fail together.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct NodeFailure {
+    #[serde(flatten)]
+    pub header: Header,
+    /// Names of the failed nodes.
+    pub nodes: Vec<String>,
+    /// The overall result.
+    pub verdict: Verdict,
+    /// Every workload that loses a pod, worst first.
+    pub workloads: Vec<WorkloadRecovery>,
+    /// The timers that the times are based on.
+    pub timers: FailureTimers,
+    /// What to do if the failure happens, in order. The first step is a comment that says to make
+    /// sure that the machines are off. Empty if no step helps.
+    #[cfg_attr(test, schemars(with = "Vec<String>"))]
+    pub emergency_steps: Vec<Command>,
+    /// What to do after the emergency steps, once the machines are repaired.
+    #[cfg_attr(test, schemars(with = "Vec<String>"))]
+    pub after_repair: Vec<Command>,
+    /// Findings, worst first.
+    pub findings: Vec<Finding>,
+    /// Checks that could not be made.
+    pub not_assessed: Vec<NotAssessed>,
+}
+
+/// The timers of the control plane.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct FailureTimers {
+    /// Whether the timers were read from the control plane's static pods. Otherwise they are the
+    /// defaults of Kubernetes.
+    pub read: bool,
+    /// When the nodes are marked unreachable and their pods leave Services.
+    pub detection_seconds: Seconds,
+    /// For how long a pod without a toleration of its own then stays on its node.
+    pub default_toleration_seconds: u32,
+    /// The controller that may delete a failed Node by itself, which the prediction does not
+    /// assume; `null` if none was found.
+    pub node_deleted_by: Option<&'static str>,
+}
+
+/// How a workload gets as many Ready pods as it had before the failure.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "kebab-case")]
+pub enum Recovery {
+    /// It recovers by itself.
+    Automatic,
+    /// The emergency steps restore it without the failed nodes.
+    Manual,
+    /// It does not recover without the failed nodes.
+    NodeReturns,
+}
+
+impl Recovery {
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Automatic => "automatic",
+            Self::Manual => "manual",
+            Self::NodeReturns => "node-returns",
+        }
+    }
+}
+
+/// What decides when a workload recovers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "kebab-case")]
+pub enum RecoveryCause {
+    /// The pod is replaced when its toleration expires.
+    Toleration,
+    /// The lost pod was not Ready.
+    NotReady,
+    /// A replacement of another workload preempts the pod.
+    Preempted,
+    /// The pod stays Terminating, and its controller waits for it to end.
+    Terminating,
+    /// The pod tolerates an unreachable node without a time limit.
+    ToleratesFailure,
+    /// The node controller does not evict pods while so many nodes are down.
+    EvictionsPaused,
+    /// A volume stays attached to the failed node.
+    VolumeAttached,
+    /// No other node can use a volume.
+    VolumePinned,
+    /// A topology spread constraint still counts the failed node.
+    Spread,
+    /// The replacement fits on no other node for another reason.
+    Unschedulable,
+    /// The replacement is scheduled, but does not become Ready.
+    NotRunning,
+    /// A ResourceQuota rejects the replacement.
+    Quota,
+    /// A webhook without an endpoint rejects a request.
+    Webhook,
+    /// A webhook rejects the pods that would serve it.
+    WebhookDeadlock,
+    /// The API server rejects the replacement for another reason.
+    Rejected,
+    /// The Job fails.
+    JobFails,
+    /// Nothing recreates the pod.
+    NotRecreated,
+    /// An operator or GPUStack's server decides, which is not simulated.
+    Operator,
+    /// The pod belongs to a DaemonSet.
+    DaemonSet,
+    /// The control plane stops, so nothing is replaced.
+    ControlPlane,
+}
+
+impl RecoveryCause {
+    /// Returns whether the workload does not recover even if the nodes return.
+    pub fn is_permanent(self) -> bool {
+        matches!(self, Self::WebhookDeadlock | Self::JobFails | Self::NotRecreated)
+    }
+}
+
+/// The effect of a failure on a workload. All counts are Ready pods.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct WorkloadRecovery {
+    /// Kind of the workload. `Pod` for a pod without a controller, and `Model` for a model that
+    /// GPUStack runs without one.
+    pub kind: String,
+    /// Namespace of the workload.
+    pub namespace: String,
+    /// Name of the workload.
+    pub name: String,
+    /// The role within a model, such as `decode`; absent if the workload has no roles.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub role: Option<String>,
+    /// The count before the failure.
+    pub before: i64,
+    /// The count at the worst moment.
+    pub lowest: i64,
+    /// The count in the end, without the emergency steps.
+    pub after: Span,
+    /// The worst possible kind of recovery.
+    pub recovery: Recovery,
+    /// Whether that kind is certain.
+    pub certainty: Certainty,
+    /// Seconds from the failure until the count is as before; present for `automatic`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recovery_seconds: Option<Seconds>,
+    /// For how many seconds the count is 0; absent if it never is, or if it may stay 0.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub downtime_seconds: Option<Seconds>,
+    /// Whether the times include the start-up of a new pod. They do not if no pod shows it.
+    pub includes_startup: bool,
+    /// What decides the recovery.
+    pub cause: RecoveryCause,
+    /// The same, in words.
+    pub why: String,
+    /// Whether the workload serves a webhook or an API.
+    #[serde(skip)]
+    pub is_dependency: bool,
+}
+
+impl WorkloadRecovery {
+    /// Returns whether the workload loses its last Ready pod. A DaemonSet serves only its nodes.
+    pub fn goes_down(&self) -> bool {
+        self.before > 0 && self.lowest == 0 && self.cause != RecoveryCause::DaemonSet
+    }
+
+    /// Returns whether the workload may still have no Ready pod in the end.
+    pub fn stays_down(&self) -> bool {
+        self.goes_down() && self.after.least == 0
+    }
+
+    /// Returns the name for use in a sentence.
+    pub fn title(&self) -> String {
+        match &self.role {
+            Some(role) => format!("role {role} of {}", self.name),
+            None => self.name.clone(),
+        }
+    }
+
+    pub fn harm(&self) -> Harm {
+        let class = match self.cause {
+            _ if !self.goes_down() => HarmClass::Degraded,
+            RecoveryCause::NotRecreated => HarmClass::DataLoss,
+            _ if self.stays_down() => HarmClass::NeedsAction,
+            _ if self.is_dependency => HarmClass::Dependency,
+            _ => HarmClass::Outage,
+        };
+        Harm { class, downtime: self.downtime_seconds.or(self.recovery_seconds) }
+    }
+}
+
+/// Predictions for the failure of each node, or of each zone, on its own.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct NodeFailures {
+    #[serde(flatten)]
+    pub header: Header,
+    /// The worst verdict of the failures.
+    pub verdict: Verdict,
+    /// The prediction for each failure, worst first.
+    pub failures: Vec<FailureSummary>,
+    /// Findings of all failures except those of severity `info`, worst first. Each names the failed
+    /// node, or the first node of the failed zone.
+    pub findings: Vec<Finding>,
+    /// Checks that could not be made, across all failures.
+    pub not_assessed: Vec<NotAssessed>,
+}
+
+/// A summary of the prediction for one node or one zone.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct FailureSummary {
+    /// Name of the failed zone; absent with `--each`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub zone: Option<String>,
+    /// Names of the failed nodes.
+    pub nodes: Vec<String>,
+    /// Verdict for this failure.
+    pub verdict: Verdict,
+    /// The finding that decides the verdict, in one sentence; `null` if there is none.
+    pub worst: Option<String>,
+    /// The workloads that lose their last Ready pod or do not recover by themselves, worst first.
+    /// DaemonSets are left out.
+    pub workloads: Vec<WorkloadRecovery>,
+}
+
+impl FailureSummary {
+    /// Returns the name of the zone or the node.
+    pub fn name(&self) -> &str {
+        self.zone.as_ref().or(self.nodes.first()).map_or("", String::as_str)
+    }
+}

@@ -1,0 +1,242 @@
+//! What the control plane does about a node that stops responding, and when.
+//!
+//! Follows `k8s.io/kubernetes/pkg/controller/nodelifecycle/node_lifecycle_controller.go`
+//! (`monitorNodeHealth`, `ComputeZoneState`, `handleDisruption`, `ReducedQPSFunc`).
+
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+use jiff::SignedDuration;
+
+use crate::cluster::objects::{Node, Pod, Taint};
+use crate::cluster::snapshot::Snapshot;
+
+use super::creation::default_tolerations;
+use super::scheduling::Placement;
+use super::versions::LONGER_NODE_GRACE_PERIOD;
+
+/// Seconds between two renewals of a node's Lease (`pkg/kubelet/kubelet.go`).
+pub const HEARTBEAT_SECONDS: u32 = 10;
+
+/// Seconds after which a volume that no pod wants is detached from an unhealthy node
+/// (`pkg/controller/volume/attachdetach`, DefaultTimerConfig).
+pub const FORCE_DETACH_SECONDS: u32 = 360;
+
+/// The taints of a node whose kubelet is unreachable: `NoSchedule`, then `NoExecute`.
+pub static UNREACHABLE: LazyLock<[Taint; 2]> = LazyLock::new(|| {
+    ["NoSchedule", "NoExecute"].map(|effect| taint("node.kubernetes.io/unreachable", "", effect))
+});
+
+/// The taint by which an administrator declares that a machine is off.
+pub static OUT_OF_SERVICE: LazyLock<Taint> =
+    LazyLock::new(|| taint("node.kubernetes.io/out-of-service", "nodeshutdown", "NoExecute"));
+
+/// Nodes with this label do not count for the state of their zone.
+const EXCLUDE_DISRUPTION: &str = "node.kubernetes.io/exclude-disruption";
+
+fn taint(key: &str, value: &str, effect: &str) -> Taint {
+    let [key, value, effect] = [key, value, effect].map(str::to_owned);
+    Taint { key, value, effect, ..Taint::default() }
+}
+
+/// The state of a node in the simulation of a failure.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Health {
+    /// The node is as the snapshot shows it.
+    #[default]
+    Unchanged,
+    Unreachable,
+    /// The node is unreachable, and has the [`OUT_OF_SERVICE`] taint.
+    OutOfService,
+    /// The Node object no longer exists.
+    Deleted,
+}
+
+impl Health {
+    /// Returns the taints that a node has in this state, in addition to its own.
+    pub fn taints(self) -> impl Iterator<Item = &'static Taint> {
+        let unreachable = (self >= Self::Unreachable).then(|| UNREACHABLE.iter());
+        let out_of_service = (self >= Self::OutOfService).then(|| &*OUT_OF_SERVICE);
+        unreachable.into_iter().flatten().chain(out_of_service)
+    }
+}
+
+/// The control plane's flags that decide when it reacts. Durations are in seconds.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Timers {
+    /// Whether the flags of kube-controller-manager were read from its static pod.
+    pub read: bool,
+    pub grace_period: u32,
+    pub monitor_period: u32,
+    /// The toleration that admission adds to a pod without one.
+    pub default_toleration: u32,
+    pub quota_sync_period: u32,
+    pub force_detach: bool,
+    eviction_rate: f64,
+    secondary_eviction_rate: f64,
+    unhealthy_zone_threshold: f64,
+    large_cluster_size: usize,
+}
+
+impl Timers {
+    /// Reads the flags from the control plane's static pods, and uses the defaults for the rest.
+    pub fn from_snapshot(snapshot: &Snapshot) -> Self {
+        let manager = static_pods(snapshot, "kube-controller-manager").next();
+        let server = static_pods(snapshot, "kube-apiserver").next();
+        let seconds = |name| flag(manager, name).and_then(parse_seconds);
+        let rate = |name| flag(manager, name)?.parse().ok().filter(|rate: &f64| rate.is_finite());
+        let default_grace = if LONGER_NODE_GRACE_PERIOD.holds(snapshot) { 50 } else { 40 };
+        Self {
+            read: manager.is_some_and(|pod| arguments(pod).next().is_some()),
+            grace_period: seconds("--node-monitor-grace-period").unwrap_or(default_grace),
+            monitor_period: seconds("--node-monitor-period").unwrap_or(5),
+            default_toleration: flag(server, "--default-unreachable-toleration-seconds")
+                .and_then(|value| value.parse().ok())
+                .unwrap_or(default_tolerations::SECONDS),
+            quota_sync_period: seconds("--resource-quota-sync-period").unwrap_or(300),
+            force_detach: !manager
+                .is_some_and(|pod| is_set(pod, "--disable-force-detach-on-timeout")),
+            eviction_rate: rate("--node-eviction-rate").unwrap_or(0.1),
+            secondary_eviction_rate: rate("--secondary-node-eviction-rate").unwrap_or(0.01),
+            unhealthy_zone_threshold: rate("--unhealthy-zone-threshold").unwrap_or(0.55),
+            large_cluster_size: flag(manager, "--large-cluster-size-threshold")
+                .and_then(|value| value.parse().ok())
+                .unwrap_or(50),
+        }
+    }
+
+    /// Returns for how many seconds a pod stays on an unreachable node that has the `NoExecute`
+    /// taint, or `None` if it is never deleted
+    /// (`pkg/controller/tainteviction/taint_eviction.go`, processPodOnNode).
+    pub fn toleration(&self, placement: &Placement<'_>, pod: &Pod) -> Option<u32> {
+        match placement.tolerating(&pod.spec.tolerations, &UNREACHABLE[1]) {
+            Some(toleration) => toleration
+                .toleration_seconds
+                .map(|seconds| u32::try_from(seconds.max(0)).unwrap_or(u32::MAX)),
+            // Admission gives every stored pod a toleration, but a manifest may lack it.
+            None => Some(self.default_toleration),
+        }
+    }
+}
+
+/// Returns the static pods of a control plane component, by the label of kubeadm and RKE2.
+pub fn static_pods<'a>(snapshot: &'a Snapshot, component: &str) -> impl Iterator<Item = &'a Pod> {
+    let pods = snapshot.pods.seen_in("kube-system").iter();
+    pods.filter(move |pod| pod.metadata.labels.text("component") == Some(component) && pod.mirror())
+}
+
+fn arguments(pod: &Pod) -> impl Iterator<Item = &str> {
+    let containers = pod.spec.containers.iter();
+    containers.flat_map(|it| it.command.iter().chain(it.args.iter())).map(String::as_str)
+}
+
+/// Returns the value of a flag. As in the program itself, the last occurrence counts.
+fn flag<'a>(pod: Option<&'a Pod>, name: &str) -> Option<&'a str> {
+    let mut words = arguments(pod?);
+    let mut value = None;
+    while let Some(word) = words.next() {
+        match word.strip_prefix(name) {
+            Some("") => value = words.next(),
+            Some(rest) => value = rest.strip_prefix('=').or(value),
+            None => {}
+        }
+    }
+    value
+}
+
+/// Returns whether a boolean flag is true.
+fn is_set(pod: &Pod, name: &str) -> bool {
+    let values = arguments(pod).filter_map(|word| word.strip_prefix(name));
+    matches!(values.last(), Some("" | "=true" | "=True" | "=TRUE" | "=t" | "=T" | "=1"))
+}
+
+fn parse_seconds(text: &str) -> Option<u32> {
+    u32::try_from(text.parse::<SignedDuration>().ok()?.as_secs()).ok()
+}
+
+/// When the failed nodes of a zone get the `NoExecute` taint, counted from their detection.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tainting {
+    /// One node after the other, in an unknown order. The last one waits this many seconds.
+    Within(u32),
+    /// The zone is partly down, so tainting stops. One node may get its taint before that.
+    Paused,
+    /// Every zone is down, or the eviction rate is zero.
+    Never,
+}
+
+/// The failed nodes of one zone. Nodes without zone labels form a zone together.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FailedZone<'a> {
+    /// The value of the zone label, or empty.
+    pub name: &'a str,
+    pub failed: Vec<&'a str>,
+    /// The number of nodes that count for the zone's state.
+    pub size: usize,
+    /// The number of those that are not Ready after the failure.
+    pub not_ready: usize,
+    pub tainting: Tainting,
+}
+
+/// Returns a node's region and zone (`k8s.io/component-helpers/node/topology`, GetZoneKey).
+pub fn zone_key(node: &Node) -> (&str, &str) {
+    let labels = &node.metadata.labels;
+    let label = |old, new| labels.text(old).or_else(|| labels.text(new)).unwrap_or_default();
+    (
+        label("failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region"),
+        label("failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone"),
+    )
+}
+
+/// Returns each zone that has a failed node, and how the node controller treats it.
+pub fn failed_zones<'a>(
+    snapshot: &'a Snapshot,
+    failed: &[&'a Node],
+    timers: &Timers,
+) -> Vec<FailedZone<'a>> {
+    let mut zones = BTreeMap::new();
+    for node in failed {
+        let key = zone_key(node);
+        let tainting = Tainting::Never;
+        let empty = FailedZone { name: key.1, failed: Vec::new(), size: 0, not_ready: 0, tainting };
+        zones.entry(key).or_insert(empty).failed.push(&node.metadata.name);
+    }
+    // Nodes that were not read are assumed to be Ready.
+    let all_read = snapshot.nodes.all().is_ok();
+    let mut any_ready = !all_read;
+    for node in snapshot.nodes.seen().iter().filter(|_| all_read) {
+        if node.metadata.labels.contains_key(EXCLUDE_DISRUPTION) {
+            continue;
+        }
+        let ready = node.ready() && !failed.iter().any(|other| std::ptr::eq(*other, node));
+        any_ready |= ready;
+        if let Some(zone) = zones.get_mut(&zone_key(node)) {
+            zone.size += 1;
+            zone.not_ready += usize::from(!ready);
+        }
+    }
+    for zone in zones.values_mut().filter(|_| any_ready) {
+        zone.tainting = tainting(zone, timers);
+    }
+    zones.into_values().collect()
+}
+
+fn tainting(zone: &FailedZone<'_>, timers: &Timers) -> Tainting {
+    let number = |count: usize| f64::from(u32::try_from(count).unwrap_or(u32::MAX));
+    let partly_down = zone.not_ready > 2
+        && zone.not_ready < zone.size
+        && number(zone.not_ready) / number(zone.size) >= timers.unhealthy_zone_threshold;
+    let rate = match partly_down {
+        false => timers.eviction_rate,
+        true if zone.size > timers.large_cluster_size => timers.secondary_eviction_rate,
+        true => 0.0,
+    };
+    if rate > 0.0 {
+        // The cast saturates, and the value is never negative.
+        Tainting::Within((number(zone.failed.len().saturating_sub(1)) / rate).ceil() as u32)
+    } else if partly_down && timers.eviction_rate > 0.0 {
+        Tainting::Paused
+    } else {
+        Tainting::Never
+    }
+}

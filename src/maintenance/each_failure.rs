@@ -1,0 +1,114 @@
+//! `node-failure --each` and `--each-zone`: evaluates several failures independently.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::panic::resume_unwind;
+use std::thread;
+
+use crate::checks::assessed;
+use crate::checks::failure::{self, Request};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::each::of_node;
+use crate::document::finding::{Finding, Verdict};
+use crate::document::header::Header;
+use crate::document::node_failure::{
+    FailureSummary, NodeFailure, NodeFailures, Recovery, RecoveryCause,
+};
+use crate::document::provided::Provided;
+use crate::kubernetes::node_lifecycle::zone_key;
+use crate::simulation::before::Before;
+
+/// Nodes that fail together.
+#[derive(Clone, Debug)]
+pub struct FailureDomain {
+    zone: Option<String>,
+    nodes: Vec<String>,
+}
+
+/// Returns one domain for each node.
+pub fn by_node(nodes: Vec<String>) -> Vec<FailureDomain> {
+    nodes.into_iter().map(|node| FailureDomain { zone: None, nodes: vec![node] }).collect()
+}
+
+/// Groups nodes by zone. Nodes without a zone label are left out.
+pub fn by_zone(snapshot: &Snapshot, nodes: &[String]) -> Vec<FailureDomain> {
+    let mut zones: BTreeMap<(&str, &str), Vec<String>> = BTreeMap::new();
+    for node in nodes.iter().filter_map(|name| snapshot.nodes.find("", name)) {
+        zones.entry(zone_key(node)).or_default().push(node.metadata.name.clone());
+    }
+    zones.retain(|(_, zone), _| !zone.is_empty());
+    let names: BTreeSet<&str> = zones.keys().map(|(_, zone)| *zone).collect();
+    let needs_region = names.len() < zones.len();
+    let domains = zones.into_iter().map(|((region, zone), nodes)| {
+        let zone = if needs_region { format!("{region}/{zone}") } else { zone.to_owned() };
+        FailureDomain { zone: Some(zone), nodes }
+    });
+    domains.collect()
+}
+
+/// Evaluates the failure of each domain. Each row agrees with `node-failure` for its nodes.
+pub fn assess(
+    snapshot: &Snapshot,
+    domains: &[FailureDomain],
+    request: &Request<'_>,
+) -> NodeFailures {
+    let processors = thread::available_parallelism().map_or(1, usize::from);
+    let documents: Vec<NodeFailure> = thread::scope(|scope| {
+        let chunks = domains.chunks(domains.len().div_ceil(processors).max(1));
+        let workers = Vec::from_iter(
+            chunks.map(|chunk| scope.spawn(|| assess_chunk(snapshot, chunk, request))),
+        );
+        let results = workers.into_iter().map(|worker| worker.join());
+        results.flat_map(|result| result.unwrap_or_else(|panic| resume_unwind(panic))).collect()
+    });
+    let verdicts = documents.iter().map(|document| document.verdict);
+    let verdict = verdicts.clone().max().unwrap_or(Verdict::Safe);
+    let known = verdicts.filter(|it| *it != Verdict::Unknown).max().unwrap_or(Verdict::Safe);
+    let provided = Provided::all(documents.iter().filter_map(|it| it.header.provided.as_ref()))
+        .filter(|_| verdict == Verdict::Unknown)
+        .map(|provided| Provided { verdict: provided.verdict.max(known), ..provided });
+    let (mut failures, mut findings, mut not_assessed) = (Vec::new(), Vec::new(), BTreeSet::new());
+    for (domain, document) in domains.iter().zip(documents) {
+        failures.push(FailureSummary {
+            zone: domain.zone.clone(),
+            nodes: document.nodes,
+            verdict: document.verdict,
+            worst: Finding::deciding(&document.findings).map(|finding| finding.message.clone()),
+            workloads: document.workloads,
+        });
+        findings
+            .extend(of_node(domain.nodes.first().map_or("", String::as_str), document.findings));
+        not_assessed.extend(document.not_assessed);
+    }
+    failures.sort_by_cached_key(|row| {
+        let lasting = row.workloads.iter().filter(|workload| workload.stays_down()).count();
+        let down = row.workloads.iter().filter(|workload| workload.goes_down()).count();
+        Reverse((row.verdict, lasting, down))
+    });
+    assessed::sort(&mut findings);
+    NodeFailures {
+        header: Header { provided, ..assessed::header("NodeFailures", snapshot, request.install) },
+        verdict,
+        failures,
+        findings,
+        not_assessed: not_assessed.into_iter().collect(),
+    }
+}
+
+/// Evaluates some domains with shared caches, and keeps only the workloads that a summary lists.
+fn assess_chunk(
+    snapshot: &Snapshot,
+    domains: &[FailureDomain],
+    request: &Request<'_>,
+) -> Vec<NodeFailure> {
+    let before = Before::new(snapshot);
+    let documents = domains.iter().map(|domain| {
+        let mut document = failure::assess(&before, &domain.nodes, request);
+        document.workloads.retain(|row| {
+            row.goes_down()
+                || row.recovery != Recovery::Automatic && row.cause != RecoveryCause::DaemonSet
+        });
+        document
+    });
+    documents.collect()
+}

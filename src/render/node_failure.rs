@@ -1,0 +1,377 @@
+//! Renders the results of `node-failure`.
+
+use crate::document::accepted::accepted;
+use crate::document::action::{Action, Command};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Severity, Verdict};
+use crate::document::header::Header;
+use crate::document::node_failure::{
+    FailureSummary, NodeFailure, NodeFailures, Recovery, RecoveryCause, WorkloadRecovery,
+};
+use crate::document::seconds::Seconds;
+use crate::document::words::{self, NAMED, agreeing, counted, opening, sentence, some_of};
+use crate::render::accepted::reminder;
+use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO};
+use crate::render::prometheus::{self, Metric};
+use crate::render::style::Tint;
+use crate::render::table::{Cell, NONE, Table};
+use crate::render::ways;
+
+/// The number of table rows that fit on one screen with the rest of the page.
+const MAX_ROWS: usize = 10;
+
+/// The number of commands under "To do now" without `-o wide`.
+const MAX_COMMANDS: usize = 3;
+
+/// Codes whose findings say the same as a row of the table.
+const IN_TABLE: [Code; 5] = [
+    Code::FailureStaysDown,
+    Code::FailureOutage,
+    Code::FailureFewerReplicas,
+    Code::JobInterrupted,
+    Code::UnmanagedPod,
+];
+
+impl Report for NodeFailure {
+    fn page(&self, wide: bool) -> Page {
+        let mut page = Page::new(format!("Failure of {}", words::nodes(&self.nodes)));
+        let headline = headline(self, wide);
+        let said = headline.text.clone();
+        page.section("", [headline.into()]);
+        page.section("Workloads", workloads(self, wide));
+        page.section("To do now", commands_now(self, wide));
+        page.section(
+            "If it happens",
+            emergency("If it happens", &self.emergency_steps, &self.after_repair),
+        );
+        let findings = self.findings.iter();
+        page.findings(
+            findings.filter(|it| wide || it.accepted || !IN_TABLE.contains(&it.code)),
+            &said,
+            wide,
+        );
+        page.not_assessed(&self.not_assessed);
+        page.section("Assumed", [Prose::labelled("Assumed", assumptions(self)).into()]);
+        page.assumed(&self.header.assumed);
+        page
+    }
+
+    /// Returns the workloads that lose their last Ready pod.
+    fn names(&self) -> Vec<String> {
+        let down = self.workloads.iter().filter(|row| row.goes_down());
+        down.map(|row| format!("{}/{}", row.kind.to_lowercase(), row.name)).collect()
+    }
+
+    fn findings(&self) -> Option<&[Finding]> {
+        Some(&self.findings)
+    }
+}
+
+fn headline(doc: &NodeFailure, wide: bool) -> Headline {
+    let fails = agreeing(doc.nodes.len(), "fails", "fail");
+    let effects = match &doc.header.provided {
+        Some(provided) => {
+            let best = provided.why.as_deref().unwrap_or("no workload goes down");
+            format!("{best}, provided that {}.", provided.conditions())
+        }
+        None => words::sentences(&effects(doc)),
+    };
+    let already = doc.findings.iter().find(|finding| finding.code == Code::NodeNotResponding);
+    let text = match already {
+        Some(finding) => sentence(&finding.message),
+        None => format!("If {} {fails}, {effects}", words::nodes(&doc.nodes)),
+    };
+    let mut notes = Vec::new();
+    let first = doc.findings.iter().find(|finding| finding.counts());
+    match first {
+        Some(finding) => notes.push(Prose::labelled("To do now", finding.remedy.to_do())),
+        None => notes.extend(reminder(&doc.findings).map(|text| Prose::labelled(TO_DO, text))),
+    }
+    if !doc.emergency_steps.is_empty() {
+        let (is, them) =
+            (agreeing(doc.nodes.len(), "is", "are"), agreeing(doc.nodes.len(), "it", "them"));
+        let nodes = words::nodes(&doc.nodes);
+        let text =
+            format!("make sure that {nodes} {is} off, then taint {them} out-of-service (below).");
+        notes.push(Prose::labelled("If it happens", text));
+    }
+    notes.extend(page::origin(&doc.header, wide).map(Prose::text));
+    Headline {
+        verdict: doc.verdict,
+        accepted: accepted(&doc.findings).next().is_some(),
+        text,
+        notes,
+    }
+}
+
+/// Returns the sentence that says what an `unknown` verdict depends on.
+fn conditions(header: &Header) -> String {
+    let conditions = header.provided.as_ref().map(|provided| provided.conditions());
+    conditions.map(|it| format!(" It depends on whether {it}.")).unwrap_or_default()
+}
+
+/// Summarizes the failure in clauses, worst first.
+fn effects(doc: &NodeFailure) -> Vec<String> {
+    let down = doc.workloads.iter().filter(|row| row.goes_down());
+    let (lasting, temporary): (Vec<_>, Vec<_>) = down.partition(|row| row.stays_down());
+    let (certain, possible): (Vec<_>, Vec<_>) =
+        lasting.into_iter().partition(|row| row.after.most == 0);
+    let mut clauses = Vec::new();
+    for (rows, one, several) in [(certain, "stays", "stay"), (possible, "may stay", "may stay")] {
+        let stay = agreeing(rows.len(), one, several);
+        clauses.extend(subject(&rows, clauses.is_empty()).map(|who| format!("{who} {stay} down")));
+    }
+    let downtime = temporary.iter().filter_map(|row| row.downtime_seconds).reduce(Seconds::or);
+    if let Some((who, downtime)) = subject(&temporary, clauses.is_empty()).zip(downtime) {
+        let is = agreeing(temporary.len(), "is", "are");
+        clauses.push(format!("{who} {is} down for {}", downtime.about()));
+    }
+    let mut open = doc.findings.iter().filter(|it| it.counts() && it.severity != Severity::Unknown);
+    let worst =
+        open.next().filter(|it| !matches!(it.code, Code::FailureStaysDown | Code::FailureOutage));
+    let is_told = |finding: &&Finding| {
+        !clauses.is_empty() && !finding.stays_up && IN_TABLE.contains(&finding.code)
+    };
+    if let Some(worst) = worst.filter(|finding| !is_told(finding)) {
+        clauses.insert(0, worst.message.clone());
+    }
+    if clauses.is_empty() {
+        clauses.push(without_outage(doc));
+    }
+    clauses
+}
+
+/// Names one workload, and counts several.
+fn subject(rows: &[&WorkloadRecovery], is_first: bool) -> Option<String> {
+    match rows {
+        [] => None,
+        [one] => Some(one.title()),
+        several if is_first => Some(counted(several.len(), "workload")),
+        several => Some(format!("{} more", several.len())),
+    }
+}
+
+fn without_outage(doc: &NodeFailure) -> String {
+    let affected = doc.workloads.iter().filter(|row| is_listed(row));
+    let (automatic, lasting): (Vec<_>, Vec<_>) =
+        affected.partition(|row| row.recovery == Recovery::Automatic);
+    let longest = automatic.iter().filter_map(|row| row.recovery_seconds).max();
+    match (subject(&lasting, true), longest) {
+        (Some(who), _) => {
+            let runs = agreeing(lasting.len(), "runs", "run");
+            format!("every workload keeps a Ready pod, but {who} then {runs} fewer replicas")
+        }
+        (None, Some(longest)) => {
+            format!(
+                "every workload keeps a Ready pod, and has all its replicas after {}",
+                longest.about()
+            )
+        }
+        (None, None) => "no workload loses a Ready pod, except DaemonSets".to_owned(),
+    }
+}
+
+/// Returns whether a workload has a row without `-o wide`.
+fn is_listed(row: &WorkloadRecovery) -> bool {
+    row.cause != RecoveryCause::DaemonSet && row.lowest < row.before
+}
+
+fn workloads(doc: &NodeFailure, wide: bool) -> Vec<Block> {
+    let listed: Vec<&WorkloadRecovery> =
+        doc.workloads.iter().filter(|row| wide || is_listed(row)).collect();
+    let shown = if wide || listed.len() <= MAX_ROWS + 1 { listed.len() } else { MAX_ROWS };
+    let mut table = Table::new(&["WORKLOAD", "READY", "BACK AFTER", "WHY"], 3);
+    for row in &listed[..shown] {
+        let tint =
+            if row.stays_down() { Some(Tint::Bad) } else { row.goes_down().then_some(Tint::Risk) };
+        let role = row.role.as_ref().map(|role| format!(" ({role})")).unwrap_or_default();
+        let cells = vec![
+            Cell::new(format!("{}/{}{role}", row.namespace, row.name)),
+            Cell::new(format!("{}/{}", row.lowest, row.before)).tinted(tint),
+            Cell::new(back_after(row, &doc.nodes)),
+            Cell::new(&row.why),
+        ];
+        table.push(cells, Vec::new());
+    }
+    let mut blocks = vec![table.into()];
+    if let rest @ [_, ..] = &listed[shown..] {
+        let down = rest.iter().filter(|row| row.goes_down()).count();
+        let text =
+            format!("{} more, {down} of them without a Ready pod: -o wide lists each.", rest.len());
+        blocks.push(Prose::text(text).into());
+    }
+    blocks
+}
+
+/// Says when a workload has all its Ready pods again.
+pub fn back_after(row: &WorkloadRecovery, nodes: &[String]) -> String {
+    let when = match (row.recovery_seconds, row.recovery, nodes) {
+        (Some(seconds), ..) => seconds.short(),
+        (None, Recovery::Manual, _) => "you act".to_owned(),
+        _ if row.cause.is_permanent() => "never".to_owned(),
+        _ if row.cause == RecoveryCause::Operator => return "unknown".to_owned(),
+        (.., [node]) if node.len() <= 12 => format!("{node} returns"),
+        (.., [_]) => "node returns".to_owned(),
+        _ => "nodes return".to_owned(),
+    };
+    match row.certainty {
+        Certainty::Certain => when,
+        Certainty::Possible => format!("{when} (possible)"),
+    }
+}
+
+/// Lists the commands that prevent the losses. With `-o wide` the findings show them.
+fn commands_now(doc: &NodeFailure, wide: bool) -> Vec<Block> {
+    let open = doc.findings.iter().filter(|it| !wide && it.counts() && IN_TABLE.contains(&it.code));
+    let remedies = open.filter_map(|it| Some((&it.remedy, it.remedy.command.as_ref()?)));
+    let remedies = Vec::from_iter(remedies);
+    let mut blocks = Vec::new();
+    for (remedy, command) in remedies.iter().take(MAX_COMMANDS) {
+        let helm =
+            remedy.values_key.as_ref().map(|key| format!(" (Helm: {key})")).unwrap_or_default();
+        blocks.push(Prose::text(format!("{}{helm}:", words::capital(remedy.alone()))).into());
+        blocks.push(ways::command(*command));
+    }
+    if remedies.len() > MAX_COMMANDS {
+        let more = remedies.len() - MAX_COMMANDS;
+        blocks.push(Prose::text(format!("-o wide has {more} more.")).into());
+    }
+    blocks
+}
+
+/// Lists the emergency steps after the words `when`, and then the steps for after the repair.
+pub fn emergency(when: &str, steps: &[Command], after_repair: &[Command]) -> Vec<Block> {
+    // The first step is printed as prose, so that it cannot be overlooked among the commands.
+    let [first, commands @ ..] = steps else { return Vec::new() };
+    let Action::Manual(check) = &first.action else { return Vec::new() };
+    let mut blocks = vec![Prose::text(format!("{when}, {check}. Then:")).into()];
+    blocks.extend(ways::chained(commands, None));
+    blocks.push(Prose::text("After the repair:").into());
+    blocks.extend(after_repair.iter().map(|step| ways::command(step.to_string())));
+    blocks
+}
+
+fn assumptions(doc: &NodeFailure) -> String {
+    let mut text = match doc.timers.read {
+        true => "the timers of the control plane's static pods",
+        false => "Kubernetes' default timers",
+    }
+    .to_owned();
+    match doc.timers.node_deleted_by {
+        Some(who) => {
+            text.push_str(&format!(", and that the Node stays, although {who} may delete it."))
+        }
+        None => text.push_str(", and that nothing deletes the Node."),
+    }
+    let timed = doc.workloads.iter().filter(|row| row.recovery_seconds.is_some() && is_listed(row));
+    let names =
+        Vec::from_iter(timed.filter(|row| !row.includes_startup).map(WorkloadRecovery::title));
+    if !names.is_empty() {
+        let names = words::some_in_words(&names, NAMED);
+        text.push_str(&format!(
+            " The times leave out the start-up of {names}, which no pod shows."
+        ));
+    }
+    text
+}
+
+impl Report for NodeFailures {
+    fn page(&self, wide: bool) -> Page {
+        let by_zone = self.failures.iter().any(|row| row.zone.is_some());
+        let noun = if by_zone { "zone" } else { "node" };
+        let mut page = Page::new(format!("Failure of each {noun}"));
+        page.section("", [each_headline(self, noun, wide).into()]);
+        let headers =
+            [if by_zone { "ZONE" } else { "NODE" }, "VERDICT", "STAY DOWN", "RECOVER", "WORST"];
+        let mut table = Table::new(&headers, 4);
+        let shown = if wide { self.failures.len() } else { self.failures.len().min(2 * MAX_ROWS) };
+        for row in &self.failures[..shown] {
+            table.push(summary_cells(row), Vec::new());
+        }
+        let rest = self.failures.len() - shown;
+        let more = (rest > 0)
+            .then(|| Prose::text(format!("{rest} more, none worse: -o wide lists each.")));
+        page.section("Failures", std::iter::once(table.into()).chain(more.map(Block::from)));
+        if wide {
+            page.findings(&self.findings, "", wide);
+        }
+        page.not_assessed(&self.not_assessed);
+        page.assumed(&self.header.assumed);
+        page
+    }
+
+    /// Returns the nodes whose failure is not safe.
+    fn names(&self) -> Vec<String> {
+        let rows = self.failures.iter().filter(|row| row.verdict != Verdict::Safe);
+        rows.flat_map(|row| &row.nodes).map(|node| format!("node/{node}")).collect()
+    }
+
+    fn metrics(&self) -> Option<Vec<Metric>> {
+        Some(prometheus::failures(self))
+    }
+
+    fn findings(&self) -> Option<&[Finding]> {
+        Some(&self.findings)
+    }
+}
+
+fn each_headline(doc: &NodeFailures, noun: &str, wide: bool) -> Headline {
+    let worst = doc.failures.iter().filter(|row| row.verdict == doc.verdict);
+    let names = Vec::from_iter(worst.map(|row| row.name().to_owned()));
+    let which = format!("{} of {}", names.len(), counted(doc.failures.len(), noun));
+    let text = match doc.verdict {
+        Verdict::Safe => format!(
+            "the cluster survives the failure of any one of {}",
+            counted(doc.failures.len(), noun)
+        ),
+        Verdict::Unknown => {
+            format!("the effect of a failure is unknown for {which}: {}", some_of(&names, NAMED))
+        }
+        Verdict::AtRisk => format!("a failure of {which} is a risk: {}", some_of(&names, NAMED)),
+        Verdict::Unsafe => {
+            format!("the cluster does not survive a failure of {which}: {}", some_of(&names, NAMED))
+        }
+    };
+    let mut notes = Vec::new();
+    if let Some(first) = doc.failures.first().filter(|row| row.verdict != Verdict::Safe) {
+        let nodes = match first.zone.as_ref() {
+            Some(zone) if first.nodes.len() > NAMED && !zone.contains('/') => {
+                format!("-l topology.kubernetes.io/zone={zone}")
+            }
+            _ => first.nodes.join(" "),
+        };
+        notes.push(Prose::labelled(
+            TO_DO,
+            format!("see the details with `kubectl gpustack-ha node-failure {nodes}`."),
+        ));
+    }
+    notes.extend(page::origin(&doc.header, wide).map(Prose::text));
+    Headline {
+        verdict: doc.verdict,
+        accepted: accepted(&doc.findings).next().is_some(),
+        text: format!("{}{}", sentence(&opening(&text)), conditions(&doc.header)),
+        notes,
+    }
+}
+
+fn summary_cells(row: &FailureSummary) -> Vec<Cell> {
+    let lasting = row.workloads.iter().filter(|workload| workload.stays_down()).count();
+    let downtimes = row.workloads.iter().filter_map(|workload| workload.downtime_seconds);
+    let temporary = downtimes
+        .clone()
+        .max()
+        .map(|longest| format!("{} in {}", downtimes.count(), longest.short()));
+    let tint = match row.verdict {
+        Verdict::Safe => Tint::Good,
+        Verdict::AtRisk => Tint::Risk,
+        Verdict::Unknown => Tint::Unknown,
+        Verdict::Unsafe => Tint::Bad,
+    };
+    vec![
+        Cell::new(row.name()),
+        Cell::new(row.verdict.as_str()).tinted(Some(tint)),
+        Cell::new(if lasting > 0 { lasting.to_string() } else { NONE.to_owned() }),
+        Cell::new(temporary.as_deref().unwrap_or(NONE)),
+        Cell::new(row.worst.as_deref().unwrap_or(NONE)),
+    ]
+}

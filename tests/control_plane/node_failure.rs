@@ -1,0 +1,296 @@
+//! Stops kubelets in generated clusters, and compares what follows with `node-failure`.
+//!
+//! A trial watches each workload's Ready pods until all that should recover have, then runs the
+//! printed emergency steps and watches again. Times are only reported, because they depend on the
+//! load of the machine.
+
+mod generate;
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::process::Command;
+use std::sync::Mutex;
+use std::time::{Duration, Instant};
+use std::{env, fs};
+
+use libtest_mimic::{Failed, Trial};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use crate::api::{Api, condition, text};
+use crate::cluster::Cluster;
+use crate::kubelet::Kubelets;
+use crate::state::State;
+use crate::{COMPONENTS, components, load, play_apart, preflight, quiet};
+
+/// Holds the seed for the process of a trial.
+pub const NODE_FAILURE: &str = "CONTROL_PLANE_NODE_FAILURE";
+
+/// The seeds without `FAILURES`: two nodes, and a zone.
+const CI_SEEDS: [u64; 2] = [1, 2];
+
+/// The flags of kube-apiserver and kube-controller-manager, unless `TIMERS=default` is set.
+const SHORT_TIMERS: [&[&str]; 2] = [
+    &["--default-unreachable-toleration-seconds=15"],
+    &[
+        "--node-monitor-grace-period=30s",
+        "--node-eviction-rate=0.5",
+        "--resource-quota-sync-period=10s",
+    ],
+];
+
+/// By how many seconds a recovery may miss the predicted range.
+const TOLERANCE: f64 = 20.0;
+
+/// Begins a line of a trial's output that holds an [`Observation`].
+const RESULT: &str = "observed: ";
+
+static OBSERVATIONS: Mutex<Vec<Observation>> = Mutex::new(Vec::new());
+
+#[derive(Clone, Copy, Debug, Deserialize, PartialEq, PartialOrd, Serialize)]
+#[serde(rename_all = "kebab-case")]
+enum Recovery {
+    Automatic,
+    Manual,
+    NodeReturns,
+}
+
+#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
+struct Range {
+    least: u32,
+    most: u32,
+}
+
+/// A row of the document's `workloads`.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Prediction {
+    name: String,
+    before: u32,
+    lowest: u32,
+    after: Range,
+    recovery: Recovery,
+    certainty: String,
+    recovery_seconds: Option<Range>,
+    cause: String,
+}
+
+#[derive(Debug, Deserialize, Serialize)]
+struct Observation {
+    predicted: Prediction,
+    before: u32,
+    lowest: u32,
+    after: u32,
+    recovery: Recovery,
+    seconds: Option<f64>,
+}
+
+impl Observation {
+    fn has_predicted_count(&self) -> bool {
+        (self.predicted.after.least..=self.predicted.after.most).contains(&self.after)
+    }
+
+    fn is_exact(&self) -> bool {
+        self.recovery == self.predicted.recovery && self.has_predicted_count()
+    }
+
+    /// Returns whether this is one of the outcomes that the prediction allows.
+    fn is_allowed(&self) -> bool {
+        let is_better =
+            self.predicted.certainty == "possible" && self.recovery < self.predicted.recovery;
+        (self.before, self.lowest) == (self.predicted.before, self.predicted.lowest)
+            && (self.is_exact() || is_better && self.has_predicted_count())
+    }
+
+    /// Returns whether a predicted recovery came in time, or `None` if none was predicted.
+    fn is_in_time(&self) -> Option<bool> {
+        let range = self.predicted.recovery_seconds?;
+        let range = f64::from(range.least) - TOLERANCE..=f64::from(range.most) + TOLERANCE;
+        Some(self.seconds.is_some_and(|seconds| range.contains(&seconds)))
+    }
+}
+
+/// Returns a trial for each seed of `FAILURES=FIRST..LAST`, or for the seeds of CI.
+pub fn trials() -> Vec<Trial> {
+    let seeds = env::var("FAILURES").map_or(CI_SEEDS.to_vec(), |range| {
+        let (first, last) = range.split_once("..").expect("FAILURES=FIRST..LAST");
+        (first.parse().expect("a seed")..=last.parse().expect("a seed")).collect()
+    });
+    seeds
+        .into_iter()
+        .map(|seed| Trial::test(format!("node-failure-{seed}"), move || run(seed)))
+        .collect()
+}
+
+fn run(seed: u64) -> Result<(), Failed> {
+    let (components, seed) = (components::built()?, seed.to_string());
+    let (passed, output) =
+        play_apart(&[(NODE_FAILURE, Path::new(&seed)), (COMPONENTS, &components)])?;
+    let results = output.lines().filter_map(|line| line.strip_prefix(RESULT));
+    let results = results.map(|line| serde_json::from_str::<Observation>(line).expect("a result"));
+    OBSERVATIONS.lock().expect("the results").extend(results);
+    if env::var_os("VERBOSE").is_some() {
+        println!("{output}");
+    }
+    if passed { Ok(()) } else { Err(Failed::from(output)) }
+}
+
+/// Prints the totals of all trials that ran.
+pub fn print_totals() {
+    let all = OBSERVATIONS.lock().expect("the results");
+    if all.is_empty() {
+        return;
+    }
+    let count = |is: fn(&Observation) -> bool| all.iter().filter(|one| is(one)).count();
+    println!("workloads that lost a pod with a node: {}", all.len());
+    println!("  predicted kind of recovery and final count: {}", count(Observation::is_exact));
+    println!(
+        "  better than the worst possible outcome: {}",
+        count(|it| it.is_allowed() && !it.is_exact())
+    );
+    println!(
+        "  recovered later than predicted, or never: {}",
+        count(|it| it.recovery > it.predicted.recovery)
+    );
+    println!(
+        "  times in the predicted range, give or take {TOLERANCE} s: {} of {}",
+        count(|it| it.is_in_time() == Some(true)),
+        count(|it| it.is_in_time().is_some())
+    );
+}
+
+/// Runs one trial in its own namespaces, and returns the wrong predictions.
+pub fn play(seed: &Path, components: &Path) -> Vec<String> {
+    let seed = seed.to_string_lossy().parse().expect("a seed");
+    let long_timers = env::var("TIMERS").is_ok_and(|timers| timers == "default");
+    let flags = if long_timers { [&[][..]; 2] } else { SHORT_TIMERS };
+    let workloads = if env::var_os("FAILURES").is_some() { 50 } else { 20 };
+    let mut cluster = Cluster::start_with_flags(components, flags);
+    let file = cluster.file("state.yaml");
+    let settings = generate::Settings { workloads, long_timers, flags };
+    fs::write(&file, generate::state(seed, &settings)).expect("a written file");
+    let (state, api) = (State::read(&file), Api::new(&cluster.kubeconfig));
+    let kubelets = Kubelets::start(&cluster, &state);
+    load::load(&state, &api, &mut cluster);
+    let all_ready = || api.watched("/api/v1/pods").iter().all(|pod| condition(pod, "Ready"));
+    quiet::settle(&api, Duration::from_secs(20), Duration::from_secs(120), all_ready);
+    assert!(all_ready(), "not all pods became Ready");
+
+    let failed = generate::failed_nodes(seed);
+    let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+    command.arg("node-failure").args(failed).args(["-o", "json", "--kubeconfig"]);
+    let document = match preflight::document(command.arg(&cluster.kubeconfig)) {
+        Ok(document) => document,
+        Err(problem) => return vec![problem],
+    };
+    let predictions: Vec<Prediction> =
+        serde_json::from_value(document["workloads"].clone()).expect("the workloads");
+    let before = ready_pods(&api, &[]);
+    let lowest = ready_pods(&api, failed);
+    let affected = before.iter().filter(|(name, ready)| lowest.get(*name) != Some(ready));
+    let missing = affected.filter(|(name, _)| predictions.iter().all(|row| row.name != **name));
+    let mut problems = Vec::from_iter(missing.map(|(name, _)| format!("{name} is not listed")));
+
+    failed.iter().for_each(|node| kubelets.power_off(node));
+    let watch = Watch { api: &api, failed, predictions: &predictions };
+    // Long enough for the slowest toleration and for the last node of a zone.
+    let shortest = if long_timers { 480 } else { 85 };
+    let longest = predictions.iter().filter_map(|row| row.recovery_seconds).map(|it| it.most).max();
+    let times = watch.until(Recovery::Automatic, shortest, longest.unwrap_or(0) + 90);
+    let after = ready_pods(&api, failed);
+    problems.extend(run_emergency_steps(&document, components).err());
+    // The garbage collector looks every 20 s.
+    watch.until(Recovery::Manual, 25, 420);
+    let released = ready_pods(&api, failed);
+
+    for predicted in predictions {
+        let count =
+            |counts: &BTreeMap<String, u32>| counts.get(&predicted.name).copied().unwrap_or(0);
+        let recovery = match count(&before) {
+            before if count(&after) >= before => Recovery::Automatic,
+            before if count(&released) >= before => Recovery::Manual,
+            _ => Recovery::NodeReturns,
+        };
+        let (before, lowest, after) = (count(&before), count(&lowest), count(&after));
+        let seconds = times.get(&predicted.name).copied();
+        let observation = Observation { predicted, before, lowest, after, recovery, seconds };
+        println!("{RESULT}{}", serde_json::to_string(&observation).expect("JSON"));
+        if !observation.is_allowed() {
+            let name = &observation.predicted.name;
+            let object = state.objects.iter().find(|it| it["metadata"]["labels"]["app"] == **name);
+            problems.push(format!("{observation:?}\n{}", object.unwrap_or(&Value::Null)));
+        }
+    }
+    if !problems.is_empty() {
+        let pods = cluster.run_kubectl(&["get", "pods", "-A", "-o", "wide"].map(str::to_owned));
+        println!("{}", String::from_utf8_lossy(&pods.stdout));
+    }
+    kubelets.stop();
+    problems
+}
+
+/// Returns the number of Ready pods by workload, without those on the `failed` nodes.
+fn ready_pods(api: &Api, failed: &[&str]) -> BTreeMap<String, u32> {
+    let mut counts = BTreeMap::new();
+    for pod in api.watched("/api/v1/pods") {
+        let name = text(&pod, "/metadata/labels/app");
+        let runs = condition(&pod, "Ready") && quiet::active(&pod);
+        if runs && !name.is_empty() && !failed.contains(&text(&pod, "/spec/nodeName")) {
+            *counts.entry(name.to_owned()).or_default() += 1;
+        }
+    }
+    counts
+}
+
+struct Watch<'a> {
+    api: &'a Api,
+    failed: &'a [&'a str],
+    predictions: &'a [Prediction],
+}
+
+impl Watch<'_> {
+    /// Waits `shortest` seconds, and up to `longest` for the workloads that should recover in this
+    /// way. Returns after how many seconds each workload had all its Ready pods.
+    fn until(&self, recovery: Recovery, shortest: u32, longest: u32) -> BTreeMap<String, f64> {
+        let start = Instant::now();
+        let mut times = BTreeMap::new();
+        loop {
+            std::thread::sleep(Duration::from_secs(1));
+            self.check_other_nodes();
+            let (ready, now) = (ready_pods(self.api, self.failed), start.elapsed().as_secs_f64());
+            for row in
+                self.predictions.iter().filter(|row| ready.get(&row.name) >= Some(&row.before))
+            {
+                times.entry(row.name.clone()).or_insert(now.round());
+            }
+            let mut expected = self.predictions.iter().filter(|row| row.recovery == recovery);
+            let done = expected.all(|row| times.contains_key(&row.name));
+            if now >= f64::from(shortest) && (done || now >= f64::from(longest)) {
+                return times;
+            }
+        }
+    }
+
+    /// Ends the trial as a harness failure if the machine was too busy for a heartbeat.
+    fn check_other_nodes(&self) {
+        for node in self.api.watched("/api/v1/nodes") {
+            let name = text(&node, "/metadata/name");
+            assert!(self.failed.contains(&name) || condition(&node, "Ready"), "{name} failed too");
+        }
+    }
+}
+
+/// Runs the printed steps in a shell, as they would be pasted.
+fn run_emergency_steps(document: &Value, components: &Path) -> Result<(), String> {
+    let steps = document["emergencySteps"].as_array().into_iter().flatten();
+    let script = Vec::from_iter(steps.filter_map(Value::as_str)).join("\n");
+    println!("{script}");
+    let path = format!("{}:{}", components.display(), env::var("PATH").unwrap_or_default());
+    let output = Command::new("sh").args(["-ec", &script]).env("PATH", path).output().expect("sh");
+    match output.status.success() {
+        true => Ok(()),
+        false => {
+            Err(format!("an emergency step failed: {}", String::from_utf8_lossy(&output.stderr)))
+        }
+    }
+}
