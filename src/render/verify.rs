@@ -4,7 +4,7 @@ use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity};
 use crate::document::verify::Verification;
 use crate::document::words::{counted, opening, sentence};
-use crate::render::page::{Page, Report};
+use crate::render::page::{Page, Prose, Report};
 use crate::render::prometheus::{self, Metric};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
@@ -45,6 +45,10 @@ impl Report for Verification {
             }
             _ => sentence(&self.survives),
         };
+        if self.survives_any_node == Some(false) {
+            let text = "For how long it is down: kubectl gpustack-ha node-failure --each";
+            headline.notes.push(Prose::text(text));
+        }
         let said = headline.text.clone();
         let mut page = Page::new("Verification");
         page.picture = wide.then(|| placement::picture(&self.components)).flatten();
