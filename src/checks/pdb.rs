@@ -2,16 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::cluster::objects::PodDisruptionBudget;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::budgets::{BudgetRow, BudgetStatus, Budgets, ComponentBudgets, PodBudgets};
 use crate::document::gap::Gap;
 use crate::gpustack::install::Install;
 use crate::kubernetes::allowance::{Ever, Review};
+use crate::kubernetes::selectors;
 
 use super::assessed::{Request, header, no_install, view};
 use super::budgets::demand;
 use super::object;
-use super::standing::facts::Facts;
+use super::standing::facts::{Facts, Workload};
 use super::standing::{self, Topic, budgets};
 
 /// Reports each PDB, the workloads it protects, and whether it allows an eviction now or ever.
@@ -79,16 +81,37 @@ pub fn assess(
                 replicas: workload.desired,
                 budgets: budgets
                     .over(workload)
-                    .map(|review| review.budget.metadata.name.clone())
+                    .map(|review| review.budget)
+                    .chain(
+                        budgets
+                            .unevaluated
+                            .iter()
+                            .copied()
+                            .filter(|it| selects_template(it, workload)),
+                    )
+                    .map(|budget| budget.metadata.name.clone())
                     .collect(),
             })
             .collect(),
         budgets: reviews.iter().map(row).collect(),
-        elsewhere: snapshot.budgets.seen().len().saturating_sub(reviews.len()),
+        elsewhere: snapshot
+            .budgets
+            .seen()
+            .len()
+            .saturating_sub(reviews.len() + budgets.unevaluated.len()),
+        unevaluated: budgets.unevaluated.len(),
         pods: over.into_values().collect(),
     };
     let header = header("BudgetStatus", snapshot, install);
     view(header, rows, standing::findings(Topic::Budgets, &facts), &gaps, &about, request)
+}
+
+fn selects_template(budget: &PodDisruptionBudget, workload: &Workload<'_>) -> bool {
+    let selector = budget.spec.selector.as_ref();
+    budget.metadata.namespace.as_str() == workload.key.namespace
+        && selector
+            .zip(workload.template)
+            .is_some_and(|(selector, (labels, _))| selectors::matches(selector, labels))
 }
 
 fn row(review: &Review<'_>) -> BudgetRow {

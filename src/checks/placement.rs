@@ -33,6 +33,7 @@ pub fn assess(snapshot: &Snapshot, install: Option<&Install<'_>>, request: &Requ
         components: facts.workloads.iter().map(|workload| component(&facts, workload)).collect(),
         daemon_sets: facts.daemon_sets().map(daemon_set).collect(),
         nodes: nodes(&facts),
+        single_node: matches!(snapshot.nodes.all(), Ok([_])),
     };
     let header = header("Placement", snapshot, install);
     view(

@@ -21,6 +21,9 @@ pub struct Budgets {
     /// Number of PDBs that were read in namespaces outside the request.
     #[serde(skip)]
     pub elsewhere: usize,
+    /// Number of PDBs in scope that were not evaluated, because their pods were not read.
+    #[serde(skip)]
+    pub unevaluated: usize,
 }
 
 /// A workload and the PDBs that select its pods.

@@ -18,6 +18,9 @@ pub struct Components {
     pub daemon_sets: Vec<DaemonSetCount>,
     /// Nodes that run replicas.
     pub nodes: Vec<NodeState>,
+    /// Whether the cluster is known to have exactly one node.
+    #[serde(skip)]
+    pub single_node: bool,
 }
 
 /// The placement of a workload's replicas, and the effect of losing a node or a zone.

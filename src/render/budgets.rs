@@ -15,6 +15,12 @@ impl view::Rows for Budgets {
             doc.budgets.iter().filter(|budget| !budget.selects.is_empty()).collect();
         let open = guarding.iter().filter(|budget| budget.allowed_now > 0).count();
         match (doc.budgets.len(), guarding.len()) {
+            _ if doc.unevaluated > 0 => {
+                format!("{} cannot be checked without the pods", counted(doc.unevaluated, "PDB"))
+            }
+            (0, _) if doc.header.provided.is_some() => {
+                "No PDB is among the objects that were read".to_owned()
+            }
             (0, _) => "No PDB found: none blocks a drain, and none protects a workload".to_owned(),
             (_, 0) => "No PDB selects a pod".to_owned(),
             (_, all) if open == all => "Every PDB allows an eviction now".to_owned(),

@@ -41,7 +41,7 @@ impl view::Rows for Components {
             .collect();
         if doc.components.iter().all(|component| component.ready == 0) {
             "no workload with a Ready replica was found".to_owned()
-        } else if let [only] = doc.nodes.as_slice() {
+        } else if let ([only], true) = (doc.nodes.as_slice(), doc.single_node) {
             format!("nothing could be placed better, as {} is the only node", only.name)
         } else if losses().any(|loss| !loss.unserved.is_empty()) {
             "nothing can be placed better in this cluster".to_owned()

@@ -8,7 +8,7 @@ use crate::catalog::operators::{of_budget, of_pod};
 use crate::checks::budgets::{self, demand, line};
 use crate::checks::drain::operators;
 use crate::checks::{at_least, count, listed, one_at_a_time};
-use crate::cluster::objects::{IntOrPercent, Pod};
+use crate::cluster::objects::{IntOrPercent, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::NotRead;
 use crate::document::codes::Code;
 use crate::document::drained_by::DrainedBy;
@@ -30,6 +30,8 @@ pub struct Budgets<'a> {
     pub reviews: Vec<Review<'a>>,
     /// Lists that the evaluation needs but that were not read.
     pub missing: Vec<NotRead>,
+    /// The PDBs in scope that have no review, because their pods were not read.
+    pub unevaluated: Vec<&'a PodDisruptionBudget>,
     /// Indexes into `reviews` of the PDBs that protect each workload.
     over: HashMap<WorkloadKey, Vec<usize>>,
 }
@@ -61,7 +63,9 @@ impl<'a> Budgets<'a> {
                 over.entry(key).or_default().push(place);
             }
         }
-        Self { reviews, missing, over }
+        found
+            .retain(|budget| facts.snapshot.pods.in_namespace(&budget.metadata.namespace).is_err());
+        Self { reviews, missing, unevaluated: found, over }
     }
 
     /// Returns the PDBs that protect the workload.
