@@ -8,7 +8,7 @@ use std::net::IpAddr;
 
 use crate::cluster::objects::{Condition, EtcdMember, Meta, Node, Pod};
 use crate::cluster::pods::Pods;
-use crate::cluster::snapshot::{NotRead, Snapshot};
+use crate::cluster::snapshot::{NotRead, Snapshot, Source};
 
 /// Annotation that marks the mirror pod of a static pod.
 const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
@@ -67,6 +67,13 @@ impl<'a> ControlPlane<'a> {
     /// Fails if the nodes, the pods in `kube-system` or other required objects were not read.
     pub fn find(snapshot: &'a Snapshot) -> Result<Self, NotRead> {
         snapshot.nodes.all()?;
+        // A managed control plane has no pods to look for, so partial files are enough.
+        if snapshot.source == Source::Files && is_managed(snapshot.nodes.seen()) {
+            let servers = find_api_servers(snapshot, &snapshot.pods.seen_in("kube-system"));
+            if servers.iter().all(|server| server.node.is_none()) {
+                return Ok(Self { store: Store::Provider, voters: Vec::new(), servers });
+            }
+        }
         // If listing pods cluster-wide was denied, report that as the missing permission.
         let pods = snapshot.pods.in_namespace("kube-system");
         let pods = pods.map_err(|unread| snapshot.pods.all().err().unwrap_or(unread))?;
@@ -106,6 +113,21 @@ const MICROK8S_ROLE: &str = "node.kubernetes.io/microk8s-controlplane";
 
 /// Labels that installers put on control plane nodes.
 const ROLE_LABELS: [&str; 3] = [CONTROL_PLANE_ROLE, MASTER_ROLE, "node-role.kubernetes.io/etcd"];
+
+/// Labels that only the node pools of AKS, EKS, GKE and OKE have.
+const MANAGED_POOL_LABELS: [&str; 4] = [
+    "kubernetes.azure.com/nodepool-type",
+    "eks.amazonaws.com/nodegroup",
+    "cloud.google.com/gke-nodepool",
+    "oke.oraclecloud.com/tenant_agent.version",
+];
+
+/// Returns whether the nodes belong to a service whose provider runs the control plane.
+fn is_managed(nodes: &[Node]) -> bool {
+    let mut labels = nodes.iter().map(|node| &node.metadata.labels);
+    labels.any(|labels| MANAGED_POOL_LABELS.iter().any(|label| labels.contains_key(*label)))
+        && !nodes.iter().any(has_role_label)
+}
 
 fn has_role_label(node: &Node) -> bool {
     ROLE_LABELS.iter().any(|role| node.metadata.labels.contains_key(*role))
