@@ -69,8 +69,8 @@ impl Gap {
         Self { class: Some(class), ..self }
     }
 
-    /// What has to hold so that it changes nothing, as words behind `provided that`; `evicted` names
-    /// the workloads that it is about.
+    /// Returns the condition under which the gap is harmless, as a clause that follows "provided
+    /// that". `evicted` names the affected workloads.
     pub fn condition(&self, evicted: &str) -> String {
         let Some(missing) = &self.missing else {
             return match self.class {
@@ -78,7 +78,7 @@ impl Gap {
                 Some(Class::Nodes) => "the evicted pods fit on other nodes".to_owned(),
                 Some(Class::Replacements) => "the evicted pods are recreated".to_owned(),
                 Some(Class::Calls) => "webhooks and admission policies allow it".to_owned(),
-                None => "what could not be decided does no harm".to_owned(),
+                None => "the open checks pass".to_owned(),
             };
         };
         let place = match &missing.scope {
@@ -90,7 +90,6 @@ impl Gap {
             Kind::Pod if missing.reason == Reason::OneNode => {
                 "each evicted workload has a Ready pod on another node".to_owned()
             }
-            Kind::Pod => format!("the pods{place} that were not read change nothing"),
             Kind::Node if self.class == Some(Class::Nodes) => {
                 "the evicted pods fit on other nodes".to_owned()
             }
@@ -107,9 +106,9 @@ impl Gap {
             | Kind::ValidatingWebhookConfiguration
             | Kind::ApiService
             | Kind::CustomResourceDefinition => {
-                "the webhooks and aggregated APIs that were not read change nothing".to_owned()
+                "every webhook and aggregated API keeps an endpoint".to_owned()
             }
-            kind => format!("the {}{place} that were not read change nothing", kind.info().plural),
+            kind => format!("the unread {}{place} are harmless", kind.info().plural),
         }
     }
 

@@ -371,7 +371,7 @@ fn way(search: &Search<'_>, found: &Found<'_>, changes: &[Change], judged: &Judg
     let mut remarks = plan::remarks(document);
     // With unverified conditions, the reported losses are the worst case and may not occur.
     if let Some(provided) = &document.header.provided {
-        remarks.push(format!("It is unknown whether {}", provided.conditions()));
+        remarks.push(format!("This holds provided that {}", provided.conditions()));
         for down in downtime.iter_mut().filter(|down| down.fate == Fate::NoReadyPod) {
             down.fate = Fate::MayHaveNoReadyPod;
         }

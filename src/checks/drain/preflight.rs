@@ -224,6 +224,9 @@ impl Judged {
         let told = Told::of(&gaps, differ);
         let about = object("Node", "", request.nodes.first().map_or("", String::as_str));
         findings.extend(unknowns(&told, &about, &request.kubectl));
+        if let [best, _, ..] = traces {
+            include_best_case(&mut losses, &losses::workloads(&context(best, found, request)));
+        }
         outages::mark_lost_data(&mut losses, &findings);
         WorkloadLoss::sort(&mut losses);
         acceptance::mark(last.model.snapshot, &request.accept, &mut findings);
@@ -336,23 +339,35 @@ fn with_victims(
     }
 }
 
-/// Returns the findings that occur under every assumption, each in its mildest form.
+/// Returns the findings that occur under every assumption, each in its mildest form. Among equally
+/// severe forms, the one from the best case wins, because the others may state an unknown as fact.
 pub(in crate::checks) fn common(all: &[Vec<Finding>]) -> Vec<Finding> {
     let Some((last, all)) = all.split_last() else { return Vec::new() };
     last.iter()
         .filter_map(|finding| {
             let mut mild = finding.clone();
-            for others in all {
+            for others in all.iter().rev() {
                 let same = others
                     .iter()
                     .find(|other| other.code == finding.code && other.object == finding.object)?;
-                if (same.severity, same.certainty) < (mild.severity, mild.certainty) {
+                if (same.severity, same.certainty) <= (mild.severity, mild.certainty) {
                     mild = same.clone();
                 }
             }
             Some(mild)
         })
         .collect()
+}
+
+/// Extends each loss's range of Ready pods after the uncordon to the best case, so that an
+/// undecided filter is never reported as a permanent outage.
+fn include_best_case(losses: &mut [WorkloadLoss], best: &[WorkloadLoss]) {
+    for loss in losses {
+        let key = (&loss.kind, &loss.namespace, &loss.name, &loss.role);
+        let same = best.iter().find(|it| (&it.kind, &it.namespace, &it.name, &it.role) == key);
+        let most = same.map_or(loss.before, |other| other.after_uncordon.most);
+        loss.after_uncordon.most = loss.after_uncordon.most.max(most);
+    }
 }
 
 fn gaps(traces: &[Trace<'_>]) -> BTreeSet<Gap> {
