@@ -2,29 +2,31 @@
 //! whether reality agrees.
 //!
 //! `kubectl get` leaves no trace of a kind without objects, so a file without a budget does not say
-//! that there is none. Such recordings count where the question is asked with `--complete`, as the
-//! tool prints it with its capture.
+//! that there is none. Such recordings count where the question is asked with `--complete`, on a capture
+//! of every kind.
 
 use gpustack_ha::cluster::kinds::Kind;
 use libtest_mimic::{Failed, Trial};
 use serde_json::Value;
 
 use crate::ask::{Formats, Input};
-use crate::{is, kind_of, recordings, withheld};
+use crate::{is, kind_of, recordings};
 
 /// A capture: its name, its kinds, and how many of a hundred recordings must be answered from it.
 type Capture = (&'static str, fn(Kind) -> bool, usize);
 
-/// The capture that the tool prints.
-const PRINTED: &str = "printed";
+/// The capture of every kind that all clusters serve.
+const EVERY_KIND: &str = "every-kind";
 
 const CAPTURES: [Capture; 3] = [
     (
-        "nodes,pods,pdb",
-        |kind| matches!(kind, Kind::Node | Kind::Pod | Kind::PodDisruptionBudget),
+        "nodes,pods,pdb,rs",
+        |kind| {
+            matches!(kind, Kind::Node | Kind::Pod | Kind::PodDisruptionBudget | Kind::ReplicaSet)
+        },
         80,
     ),
-    (PRINTED, |kind| !kind.optional(), 95),
+    (EVERY_KIND, |kind| !kind.optional(), 95),
     (
         "all,nodes,pdb",
         |kind| {
@@ -61,7 +63,7 @@ fn answered((name, kept, wanted): Capture) -> Result<(), Failed> {
         let has = |object: &&Value| kind_of(object).is_some_and(kept);
         let objects: Vec<Value> = recording.input.objects.iter().filter(has).cloned().collect();
         let mut arguments = recording.arguments();
-        if name == PRINTED {
+        if name == EVERY_KIND {
             arguments.push("--complete".to_owned());
         } else if !objects.iter().any(|object| is(object, Kind::PodDisruptionBudget)) {
             continue;
@@ -70,11 +72,7 @@ fn answered((name, kept, wanted): Capture) -> Result<(), Failed> {
         let (found, full) = (answer.verdict(), recording.state.expect.verdict.as_str());
         all += 1;
         answered += usize::from(!["unknown", "none"].contains(&found));
-        // No pod shows that a webhook has begun to deny new ones.
-        let assumed = state == "creation-denied-already"
-            && !kept(Kind::ReplicaSet)
-            && withheld::assumed(&answer, Kind::ReplicaSet);
-        if found == "safe" && full != "safe" && !assumed {
+        if found == "safe" && full != "safe" {
             problems.push(format!("{state}: safe, with everything it is {full}"));
         }
         if std::env::var_os("VERBOSE").is_some() && found != full {
