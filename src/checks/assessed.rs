@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{Assumed, NotRead, Reason, Scope, Snapshot, Source};
 use crate::document::accepted::Accepted;
 use crate::document::codes::Code;
@@ -103,6 +104,10 @@ impl Told {
             missing_right: gap.missing.as_ref().and_then(missing_right),
         };
         Some(Self { gap, entry })
+    }
+
+    fn is_about_files(&self) -> bool {
+        self.gap.missing.as_ref().is_some_and(|missing| missing.reason.is_about_files())
     }
 
     /// Returns the document entries of these groups.
@@ -242,33 +247,19 @@ pub fn missing_right(missing: &NotRead) -> Option<MissingRight> {
 
 /// Builds the `not-assessed` findings for the gaps that affect the verdict.
 pub fn unknowns(told: &[Told], about: &ObjectRef, kubectl: &Kubectl) -> Vec<Finding> {
-    let not_captured = |told: &&Told| {
-        told.gap.missing.as_ref().is_some_and(|missing| {
-            matches!(
-                missing.reason,
-                Reason::NotInFiles
-                    | Reason::OneNamespace
-                    | Reason::OneNode
-                    | Reason::NotWhole
-                    | Reason::Cut
-                    | Reason::NoStatus
-            )
-        })
-    };
     let matters = told.iter().filter(|told| told.entry.affects_verdict);
-    let (absent, others): (Vec<&Told>, Vec<&Told>) = matters.partition(not_captured);
+    let (absent, others): (Vec<&Told>, Vec<&Told>) =
+        matters.partition(|told| told.is_about_files());
 
-    let captured = (!absent.is_empty()).then(|| {
-        let absent: Vec<&NotAssessed> = absent.iter().map(|told| &told.entry).collect();
-        to_capture(&absent, about, kubectl)
-    });
+    let captured = (!absent.is_empty()).then(|| to_capture(&absent, about, kubectl));
     let others = others.into_iter().map(|told| unknown(told, about, kubectl));
     captured.into_iter().chain(others).collect()
 }
 
 /// Builds a single finding for everything missing from the input files, because one new snapshot
 /// supplies all of it.
-fn to_capture(absent: &[&NotAssessed], about: &ObjectRef, kubectl: &Kubectl) -> Finding {
+fn to_capture(groups: &[&Told], about: &ObjectRef, kubectl: &Kubectl) -> Finding {
+    let absent: Vec<&NotAssessed> = groups.iter().map(|told| &told.entry).collect();
     // One check can lack several lists, so name each check only once.
     let mut seen = BTreeSet::new();
     let what =
@@ -283,9 +274,32 @@ fn to_capture(absent: &[&NotAssessed], about: &ObjectRef, kubectl: &Kubectl) -> 
     .shown_by(absent.iter().map(|entry| format!("{}: {}", entry.what, entry.why)).collect())
     .so("what is missing could change the verdict");
 
-    item.remedy.text = "capture the missing objects, then check again:".to_owned();
+    let capture = "capture the missing objects, then check again:";
+    item.remedy.text = match kinds_that_may_not_exist(groups) {
+        Some(kinds) => {
+            format!("if the cluster has no {kinds}, add --complete. Otherwise {capture}")
+        }
+        None => capture.to_owned(),
+    };
     item.remedy.command = Some(kubectl.repeat_on_snapshot());
     item
+}
+
+/// Names the missing kinds if `--complete` would count all of them as empty.
+fn kinds_that_may_not_exist(groups: &[&Told]) -> Option<String> {
+    let mut kinds = BTreeSet::new();
+    for missing in groups.iter().filter_map(|told| told.gap.missing.as_ref()) {
+        // Without nodes or pods there is nothing to ask about.
+        if missing.reason != Reason::NotInFiles || matches!(missing.kind, Kind::Node | Kind::Pod) {
+            return None;
+        }
+        kinds.insert(missing.kind);
+    }
+    let names = kinds.into_iter().map(|kind| match kind {
+        Kind::PodDisruptionBudget => "PDBs",
+        kind => kind.info().plural,
+    });
+    Some(Vec::from_iter(names).join(" or "))
 }
 
 /// Builds the finding for a gap that is not caused by incomplete input files.
@@ -344,7 +358,6 @@ fn unknown(told: &Told, about: &ObjectRef, kubectl: &Kubectl) -> Finding {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::kinds::Kind;
 
     #[test]
     fn missing_objects_are_captured_with_a_snapshot_that_overwrites_no_file() {

@@ -18,10 +18,16 @@ pub enum Scope {
 /// The reason why a scope was not read.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Reason {
-    /// The files have no object of this kind, and are not declared complete.
+    /// The files have no object of this kind, and are not declared complete. `--complete` would
+    /// count the kind as empty.
     NotInFiles,
-    /// The files cover only one or a few namespaces, and are not declared complete. `kubectl get`
-    /// and `kubectl cluster-info dump` produce this without `-A`.
+    /// The files have no object of this kind, and `--complete` would not count it as empty. For
+    /// example, the tool that captured them leaves it out.
+    LeftOut,
+    /// A file shows that objects are missing. The clause names the file and the cause.
+    Omitted(String),
+    /// The files cover only one or a few namespaces. `kubectl get` and
+    /// `kubectl cluster-info dump` produce this without `-A`.
     OneNamespace,
     /// All listed pods are on one of several nodes, which indicates a field selector.
     OneNode,
@@ -39,6 +45,13 @@ pub enum Reason {
     /// The list request failed. The message comes from the server or the transport, and is
     /// untrusted.
     Failed(String),
+}
+
+impl Reason {
+    /// Returns whether the input files are the cause, so that a new capture helps.
+    pub fn is_about_files(&self) -> bool {
+        !matches!(self, Self::NotAsked | Self::Forbidden | Self::Failed(_))
+    }
 }
 
 /// The error for nodes that were captured without the status that their kubelets report.
@@ -62,7 +75,10 @@ impl fmt::Display for NotRead {
             Scope::Node(node) => format!(" on node {node}"),
         };
         match &self.reason {
-            Reason::NotInFiles => write!(formatter, "the files hold no {kind}{place}"),
+            Reason::NotInFiles | Reason::LeftOut => {
+                write!(formatter, "the files hold no {kind}{place}")
+            }
+            Reason::Omitted(clause) => write!(formatter, "{kind}{place} may be missing: {clause}"),
             Reason::NotWhole => {
                 write!(formatter, "the files hold no {kind}{place}, and cannot be complete")
             }

@@ -54,6 +54,11 @@ impl InputError {
         self
     }
 
+    /// Sets the input, unless a file inside it is named already.
+    pub(super) fn or_input(self, input: &str) -> Self {
+        if self.input.is_empty() { self.with_input(input) } else { self }
+    }
+
     pub(super) fn at(mut self, place: Position) -> Self {
         self.place.get_or_insert(place);
         self

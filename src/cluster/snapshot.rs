@@ -68,6 +68,8 @@ pub struct Snapshot {
     /// Number of files and documents in directories that were skipped because they are not
     /// Kubernetes objects.
     pub passed_over: usize,
+    /// One clause for each file that shows objects to be missing, such as a skipped one.
+    pub omissions: Vec<String>,
     /// kubeadm's `controlPlaneEndpoint`, the address at which kubelets reach the API servers. Empty
     /// if it is unset, and `None` if it was not read.
     pub control_plane_endpoint: Option<String>,

@@ -74,7 +74,7 @@ impl Question for StuckArgs {
         request: &Request,
     ) -> Result<(StuckNodes, Verdict), Failure> {
         snapshot.nodes.all().map_err(|missing| {
-            let hint = format!("capture them, too: {}", files::capture_command(&files::MOST));
+            let hint = files::CAPTURE_HINT.to_owned();
             Failure::unreadable(format!("cannot tell who is drained: {missing}"), Some(hint))
         })?;
         let _working = Progress::new("simulating the drains", Instant::now());

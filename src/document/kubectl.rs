@@ -26,12 +26,14 @@ impl Kubectl {
     /// Unlike `kubectl get`, `snapshot` records what it could not read, so a `Forbidden` error
     /// cannot turn into `safe`. The pipe overwrites no file.
     pub fn repeat_on_snapshot(&self) -> String {
-        let snapshot =
-            ["kubectl gpustack-ha snapshot".to_owned()].into_iter().chain(self.flags.clone());
-        let question = self.question.iter().map(|word| shell_quote(word));
-        let [snapshot, question] =
-            [Vec::from_iter(snapshot), Vec::from_iter(question)].map(|words| words.join(" "));
-        format!("{snapshot} | kubectl gpustack-ha {question} -f -")
+        let question = Vec::from_iter(self.question.iter().map(|word| shell_quote(word))).join(" ");
+        format!("{} | kubectl gpustack-ha {question} -f -", self.snapshot())
+    }
+
+    /// Returns the command line that writes a snapshot of the cluster to standard output.
+    pub fn snapshot(&self) -> String {
+        let words = ["kubectl gpustack-ha snapshot".to_owned()].into_iter();
+        Vec::from_iter(words.chain(self.flags.clone())).join(" ")
     }
 
     /// Returns a command line that repeats the current preflight with `--dry-run=server`. If the

@@ -7,7 +7,7 @@ use crate::cluster::objects::{
     Meta, ObjectMeta, PriorityClass, RuntimeClass, RuntimeOverhead, ServiceAccount,
 };
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::creation::named_account;
+use crate::kubernetes::creation::{lacks_accounts, named_account};
 use crate::kubernetes::workloads;
 
 use super::permanent_read_failure;
@@ -29,16 +29,25 @@ pub(super) fn from_pods(snapshot: &mut Snapshot) {
     snapshot.objects.settle();
 }
 
-/// Infers the service accounts of namespaces in which none was read. Every namespace has at least
-/// one, so an empty list means that they are missing from the input.
+/// Returns whether a pod's service account is missing from files that hold others of its namespace,
+/// but not all. A must-gather has only those that an operator names.
+pub(super) fn has_some_service_accounts(snapshot: &Snapshot) -> bool {
+    let known = &snapshot.service_accounts;
+    let accounts = service_accounts(snapshot);
+    accounts.iter().any(|account| !known.seen_in(&account.metadata.namespace).is_empty())
+}
+
+/// Infers the service accounts that pods use, in namespaces whose accounts were not all read.
 fn service_accounts(snapshot: &Snapshot) -> Vec<ServiceAccount> {
     let known = &snapshot.service_accounts;
     let mut found: BTreeMap<(&str, &str), ServiceAccount> = BTreeMap::new();
     for pod in snapshot.pods.seen() {
         let (namespace, _) = pod.key();
         let name = pod.spec.service_account_name.as_deref().filter(|name| named_account(name));
-        let unread = known.in_namespace(namespace).is_err() || known.seen_in(namespace).is_empty();
-        if let Some(name) = name.filter(|_| unread) {
+        let unread = known.in_namespace(namespace).is_err()
+            || known.seen_in(namespace).is_empty()
+            || lacks_accounts(snapshot, namespace);
+        if let Some(name) = name.filter(|name| unread && known.find(namespace, name).is_none()) {
             found.entry((namespace, name)).or_insert_with(|| ServiceAccount {
                 metadata: Meta::from(ObjectMeta {
                     name: name.to_owned(),
@@ -58,6 +67,9 @@ fn priority_classes(snapshot: &Snapshot) -> Vec<PriorityClass> {
         else {
             continue;
         };
+        if snapshot.priority_classes.find("", name).is_some() {
+            continue;
+        }
         found.entry(name).or_insert_with(|| {
             // If the template names no class but the pod has one, it is the global default.
             let owner = workloads::owner(snapshot, pod);

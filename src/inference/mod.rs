@@ -70,6 +70,10 @@ pub fn assume(snapshot: &mut Snapshot) {
             .is_some_and(|missing| missing.reason == Reason::Forbidden)
     };
     admission.extend(RARE_ADMISSION_KINDS.iter().filter(refused));
+    if admission::has_some_service_accounts(snapshot) && !admission.contains(&Kind::ServiceAccount)
+    {
+        admission.push(Kind::ServiceAccount);
+    }
     snapshot.admission_assumed |= !admission.is_empty();
     admission::from_pods(snapshot);
     record_assumption(
@@ -129,6 +133,9 @@ fn is_permanent(missing: &NotRead) -> bool {
     matches!(
         missing.reason,
         Reason::NotInFiles
+            | Reason::LeftOut
+            | Reason::Omitted(_)
+            | Reason::Cut
             | Reason::NotWhole
             | Reason::OneNamespace
             | Reason::OneNode
@@ -136,26 +143,18 @@ fn is_permanent(missing: &NotRead) -> bool {
     )
 }
 
-/// Marks a kind as read in every scope where pods were read.
+/// Marks a kind as read in every namespace in which pods were read, even if only some of them.
 fn mark_as_read(snapshot: &mut Snapshot, kind: Kind) {
-    let scopes: Vec<Scope> = match kind.info().namespaced && snapshot.pods.all().is_err() {
-        true => {
-            let read = snapshot.pods.coverage().filter(|(_, outcome)| outcome.is_ok());
-            let of_node = |node: &str| -> BTreeSet<String> {
-                let pods = snapshot.pods.seen_on(node);
-                pods.map(|pod| pod.metadata.namespace.to_string()).collect()
-            };
-            let namespaces: BTreeSet<String> = read
-                .flat_map(|(scope, _)| match scope {
-                    Scope::Namespace(namespace) => BTreeSet::from([namespace.clone()]),
-                    Scope::Node(node) => of_node(node),
-                    Scope::Cluster => BTreeSet::new(),
-                })
-                .collect();
-            namespaces.into_iter().map(Scope::Namespace).collect()
-        }
-        false => vec![Scope::Cluster],
-    };
+    let mut scopes = vec![Scope::Cluster];
+    if kind.info().namespaced && snapshot.pods.all().is_err() {
+        let read = snapshot.pods.coverage().filter_map(|entry| match entry {
+            (Scope::Namespace(namespace), Ok(())) => Some(namespace.as_str()),
+            _ => None,
+        });
+        let seen = snapshot.pods.seen().iter().map(|pod| pod.metadata.namespace.as_str());
+        let namespaces = BTreeSet::from_iter(read.chain(seen));
+        scopes = namespaces.into_iter().map(|name| Scope::Namespace(name.to_owned())).collect();
+    }
     for scope in scopes {
         snapshot.objects.cover(kind, scope, Ok(()));
     }

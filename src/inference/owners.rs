@@ -43,6 +43,10 @@ pub(super) fn from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
             owned.entry(key).or_default().push(pod);
         }
     }
+    // Files may hold some controllers of a kind that does not count as read.
+    owned.retain(|(kind, namespace, name), _| {
+        snapshot.objects.json(*kind, namespace, name).is_none()
+    });
     let mut made = InferredControllers::default();
     for ((kind, _, name), pods) in &owned {
         made.add(snapshot, *kind, name, pods);
@@ -58,7 +62,10 @@ pub(super) fn from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
     let known = |namespace: &str| snapshot.deployments.in_namespace(namespace).is_ok();
     let deployments: Vec<Deployment> = deployments
         .into_iter()
-        .filter(|deployment| !known(&deployment.metadata.namespace))
+        .filter(|Deployment { metadata, .. }| {
+            !known(&metadata.namespace)
+                && snapshot.deployments.find(&metadata.namespace, &metadata.name).is_none()
+        })
         .collect();
     snapshot.inferred.extend(inferred);
     snapshot.inferred.extend(deployments.iter().map(|Deployment { metadata, .. }| {

@@ -245,7 +245,7 @@ fn a_path_that_cannot_be_read() {
     refuses(
         &preflight(&["a", "-f", &files.path("notes")]),
         3,
-        &["notes", "without manifests", "hint: ", ".yaml"],
+        &["notes", "holds Kubernetes objects", "hint: ", "snapshot"],
     );
     refuses(
         &preflight(&["a", "-f", &files.path("missing.yaml")]),
@@ -949,9 +949,12 @@ fn every_printed_command_reaches_the_same_cluster() {
     let files = Files::new();
     let widget = files
         .write("widget.yaml", "apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: a}\n");
-    for words in [&["a", "-f", &widget][..], &["-l", "a=b", "-f", KUEUE]] {
+    for (words, command) in [
+        (&["a", "-f", &widget][..], format!("kubectl gpustack-ha snapshot {}", quoted.trim_end())),
+        (&["-l", "a=b", "-f", KUEUE], format!("kubectl {quoted}get ")),
+    ] {
         let output = preflight(&[words, &flags].concat());
-        assert!(err(&output).contains(&format!("kubectl {quoted}get ")), "{}", err(&output));
+        assert!(err(&output).contains(&command), "{}", err(&output));
     }
 }
 

@@ -12,6 +12,7 @@ mod support {
 
 mod cli;
 mod examples;
+mod files;
 mod mcp;
 mod monitoring;
 mod packaging;

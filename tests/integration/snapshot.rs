@@ -312,7 +312,7 @@ fn the_order_of_fields_and_objects_changes_nothing() {
     // Nothing but `read` says that a kind was.
     sorted["read"] = json!([]);
     fs::write(path("d.json"), sorted.to_string()).unwrap();
-    let output = binary(&["drain-preflight", "cp-1", "-f", &path("d.json")]);
+    let output = binary(&["placement", "-A", "-f", &path("d.json")]);
     assert_eq!(output.status.code(), Some(3), "{}", text(&output.stdout));
     assert!(text(&output.stdout).contains("nodes"), "{}", text(&output.stdout));
 }

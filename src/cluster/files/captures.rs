@@ -101,7 +101,7 @@ pub(super) fn pod_extent(held: &CaptureLayout, objects: &Listings, complete: boo
 }
 
 /// Returns whether other objects imply pods that are missing, as in a file truncated between two
-/// objects. The signs are a workload with Ready replicas but no pods, or an empty node while all
+/// objects. The signs are a workload with Ready replicas but no pods, a PDB likewise, or an empty node while all
 /// other nodes run DaemonSet pods.
 fn lacks_pods(objects: &Listings) -> bool {
     let mut owned: BTreeSet<(&str, &str, &str)> = BTreeSet::new();
@@ -125,6 +125,17 @@ fn lacks_pods(objects: &Listings) -> bool {
     deployments.clone().any(|set| lacks(&set.metadata, "ReplicaSet", set.status.ready_replicas))
         || daemon_sets.clone().any(|set| lacks(&set.metadata, "DaemonSet", set.status.number_ready))
         || has_unexpectedly_empty_node(objects, &daemons)
+        || has_budget_without_pods(objects)
+}
+
+/// Returns whether a PDB counts healthy pods in a namespace that has none in the files.
+fn has_budget_without_pods(objects: &Listings) -> bool {
+    let pods = objects.pods.seen().iter();
+    let namespaces = BTreeSet::from_iter(pods.map(|pod| pod.metadata.namespace.as_str()));
+    objects.budgets.seen().iter().any(|budget| {
+        budget.status.current_healthy > 0
+            && !namespaces.contains(budget.metadata.namespace.as_str())
+    })
 }
 
 /// Returns whether a Ready, untainted node has no pods although the other such nodes run DaemonSet
@@ -151,7 +162,11 @@ fn extent_from_lists(held: &CaptureLayout, objects: &Listings, complete: bool) -
         return Extent::Whole;
     }
     if held.events > 0 {
-        return match complete || held.events >= BUILT_IN_NAMESPACES {
+        let whole = match is_cluster_dump(held) {
+            true => dumps_all_namespaces(&lists),
+            false => complete || held.events >= BUILT_IN_NAMESPACES,
+        };
+        return match whole {
             true => Extent::Whole,
             false => Extent::Namespaces(namespaces(objects)),
         };
@@ -161,6 +176,9 @@ fn extent_from_lists(held: &CaptureLayout, objects: &Listings, complete: bool) -
     }
     let typed = lists.iter().any(|list| list.typed == Some(Kind::Pod));
     let namespaces = namespaces(objects);
+    if let Some(namespace) = selected_namespace(held, &lists, objects) {
+        return Extent::Namespaces(vec![namespace]);
+    }
     if complete || typed {
         return Extent::Whole;
     }
@@ -170,6 +188,34 @@ fn extent_from_lists(held: &CaptureLayout, objects: &Listings, complete: bool) -
     let single = held.single.contains(&Kind::Pod);
     let each = lists.iter().map(|list| list.namespace.clone()).collect::<Option<Vec<String>>>();
     each.filter(|_| !single).map_or(Extent::Whole, Extent::Namespaces)
+}
+
+/// Returns whether a cluster dump was taken with `--all-namespaces`, or comes with a list of all
+/// pods. `--namespaces` can name as many namespaces, but hardly one without pods.
+fn dumps_all_namespaces(pod_lists: &[&ListSummary]) -> bool {
+    let empty = pod_lists.iter().filter(|list| list.kinds.is_empty()).count();
+    let named = BTreeSet::from_iter(pod_lists.iter().filter_map(|list| list.namespace.as_deref()));
+    let spans = pod_lists.iter().any(|list| !list.kinds.is_empty() && list.namespace.is_none());
+    spans
+        || pod_lists.len() >= BUILT_IN_NAMESPACES
+            && (empty > 0 || named.contains("kube-node-lease"))
+}
+
+/// Returns the namespace if the pods come from `kubectl get` without `-A`. Real nodes also run
+/// system pods, so started pods of only one other namespace cannot be all.
+fn selected_namespace(
+    held: &CaptureLayout,
+    lists: &[&ListSummary],
+    objects: &Listings,
+) -> Option<String> {
+    let pods = objects.pods.seen();
+    let namespace = pods.iter().next()?.metadata.namespace.as_str();
+    let selected = namespace != "kube-system"
+        && !held.single.contains(&Kind::Pod)
+        && lists.iter().all(|list| list.typed.is_none())
+        && pods.iter().all(|pod| pod.metadata.namespace.as_str() == namespace)
+        && pods.iter().any(|pod| pod.status.start_time.get().is_some());
+    selected.then(|| namespace.to_owned())
 }
 
 /// Returns whether the capture is of a cluster with real kubelets. Such a cluster always has
@@ -222,7 +268,7 @@ pub(super) fn dump_includes(kind: Kind) -> bool {
     DUMP_KINDS.contains(&kind)
 }
 
-fn namespaces(objects: &Listings) -> Vec<String> {
+pub(super) fn namespaces(objects: &Listings) -> Vec<String> {
     objects.namespaces().into_iter().map(str::to_owned).collect()
 }
 

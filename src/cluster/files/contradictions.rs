@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::capture;
+use super::captures::has_kubelets;
 use crate::cluster::input_error::{InputError, plain};
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
@@ -39,34 +39,93 @@ pub(super) fn owned_elsewhere(objects: &Listings, kind: Kind, namespaces: &[Stri
     Kind::ALL.iter().any(|owned_kind| objects.metas(*owned_kind).any(owned))
 }
 
-/// Returns the kinds that are absent from the files although objects refer to them, through an
-/// owner reference or a mounted PVC. A single missing owner is fine if its kind was captured,
-/// because it may have been deleted.
+/// Returns the namespaces in which running pods have a controller of `kind` that is not in the
+/// files. The garbage collector deletes such pods, so the controller was not captured.
 ///
-/// # Errors
+/// With `complete`, a missing controller counts as just deleted, unless most are missing.
+pub(super) fn namespaces_lacking_owners(
+    objects: &Listings,
+    kind: Kind,
+    complete: bool,
+) -> BTreeSet<&str> {
+    let mut owners = BTreeSet::new();
+    for pod in
+        objects.pods.seen().iter().filter(|pod| !pod.finished() && !pod.metadata.terminating())
+    {
+        if let Some(owner) =
+            pod.metadata.controller().filter(|owner| owner.kind == kind.info().kind)
+            && Kind::of(&owner.api_version, &owner.kind) == Some(kind)
+        {
+            owners.insert((pod.metadata.namespace.as_str(), owner.name.as_str()));
+        }
+    }
+    let referenced = owners.len();
+    for meta in objects.metas(kind).take_while(|_| referenced > 0) {
+        owners.remove(&(meta.namespace.as_str(), meta.name.as_str()));
+    }
+    if complete && (owners.len() < 2 || 2 * owners.len() <= referenced) {
+        return BTreeSet::new();
+    }
+    owners.into_iter().map(|(namespace, _)| namespace).collect()
+}
+
+/// Returns the namespaces in which a running pod mounts a claim that is not in the files. A
+/// finalizer keeps such a claim (`pkg/controller/volume/pvcprotection`), so it was not captured.
+pub(super) fn namespaces_lacking_claims(objects: &Listings) -> BTreeSet<&str> {
+    let claims = objects.metas(Kind::PersistentVolumeClaim);
+    let claims =
+        BTreeSet::from_iter(claims.map(|meta| (meta.namespace.as_str(), meta.name.as_str())));
+    let mut lacking = BTreeSet::new();
+    for pod in objects.pods.seen().iter().filter(|pod| pod.status.phase == "Running") {
+        let namespace = pod.metadata.namespace.as_str();
+        let mut mounted =
+            pod.spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
+        if mounted.any(|source| !claims.contains(&(namespace, source.claim_name.as_str()))) {
+            lacking.insert(namespace);
+        }
+    }
+    lacking
+}
+
+/// Returns whether the volume of a Bound claim is not in the files. A claim whose volume was
+/// deleted is Lost (`pkg/controller/volume/persistentvolume/pv_controller.go`, syncBoundClaim).
+pub(super) fn lacks_volumes(objects: &Listings) -> bool {
+    let volumes = objects.metas(Kind::PersistentVolume);
+    let volumes = BTreeSet::from_iter(volumes.map(|meta| meta.name.as_str()));
+    let mut claims = objects.claims.seen().iter();
+    claims.any(|claim| {
+        claim.status.phase == "Bound" && !volumes.contains(claim.spec.volume_name.as_str())
+    })
+}
+
+/// Returns whether the files have PriorityClasses, but neither of the built-in ones, which cannot
+/// be deleted (`pkg/apis/scheduling/v1/helpers.go`).
+pub(super) fn lacks_priority_classes(objects: &Listings) -> bool {
+    let classes = objects.priority_classes.seen();
+    !classes.is_empty() && !classes.iter().any(|class| class.metadata.name.starts_with("system-"))
+}
+
 /// Fails if Deployments have ready replicas but no pods were captured. Nothing can be predicted
 /// then.
-pub(super) fn missing_kinds(objects: &Listings) -> Result<BTreeSet<Kind>, InputError> {
-    // A capture that includes PriorityClasses is probably thorough, so trust that missing owners
-    // were deleted. The exception is several missing DaemonSets with none left.
-    let several = objects.tried(Kind::PriorityClass);
-    let absent = |kind: &Kind| !objects.covered(*kind, &Scope::Cluster);
-    let absent: BTreeSet<Kind> = Kind::ALL.iter().copied().filter(absent).collect();
+pub(super) fn check_pods(objects: &Listings) -> Result<(), InputError> {
     let running =
         objects.deployments.seen().iter().find(|deployment| deployment.status.ready_replicas > 0);
-    if let Some(deployment) = running.filter(|_| !objects.tried(Kind::Pod)) {
-        let meta = &deployment.metadata;
-        let what = format!(
-            "not the whole cluster, as --complete claims: there are no pods, but Deployment {}/{} \
-                has ready ones",
-            meta.namespace,
-            plain(&meta.name)
-        );
-        return Err(InputError::new(what).with_hint(format!(
-            "capture them too, and add `-f more.yaml`: `{}`; or leave out --complete",
-            capture(&[Kind::Pod], "more.yaml")
-        )));
-    }
+    let Some(deployment) = running.filter(|_| !objects.tried(Kind::Pod)) else { return Ok(()) };
+    let meta = &deployment.metadata;
+    let what = format!(
+        "not the whole cluster, as --complete claims: there are no pods, but Deployment {}/{} has \
+            ready ones",
+        meta.namespace,
+        plain(&meta.name)
+    );
+    Err(InputError::new(what).with_hint(super::CAPTURE_HINT))
+}
+
+/// Returns the kinds that are absent from the files although objects refer to them, through an
+/// owner reference or a mounted PVC.
+pub(super) fn missing_kinds(objects: &Listings) -> BTreeSet<Kind> {
+    let absent = |kind: &Kind| !objects.covered(*kind, &Scope::Cluster);
+    let absent: BTreeSet<Kind> = Kind::ALL.iter().copied().filter(absent).collect();
     let mut named: BTreeMap<Kind, BTreeSet<(&str, &str)>> = BTreeMap::new();
     for meta in Kind::ALL.iter().flat_map(|kind| objects.metas(*kind)) {
         for owner in &meta.owner_references {
@@ -92,10 +151,25 @@ pub(super) fn missing_kinds(objects: &Listings) -> Result<BTreeSet<Kind>, InputE
             }
         }
     }
+    let thorough = is_thorough(objects, &named);
     let lacking = named
         .into_iter()
-        .filter(|(kind, names)| !several || *kind == Kind::DaemonSet && names.len() > 1);
-    Ok(lacking.map(|(kind, _)| kind).filter(|kind| absent.contains(kind)).collect())
+        .filter(|(kind, names)| !thorough || *kind == Kind::DaemonSet && names.len() > 1);
+    lacking.map(|(kind, _)| kind).filter(|kind| absent.contains(kind)).collect()
+}
+
+/// Returns whether owners of an absent kind were probably deleted, rather than left out.
+///
+/// That takes a capture with PriorityClasses, which few people ask for, and either some controller
+/// or a single missing one. A cluster with real kubelets has too many workloads for a whole kind to
+/// vanish while its pods run.
+fn is_thorough(objects: &Listings, named: &BTreeMap<Kind, BTreeSet<(&str, &str)>>) -> bool {
+    let controllers = [Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
+    let referenced: usize =
+        controllers.iter().filter_map(|kind| named.get(kind)).map(BTreeSet::len).sum();
+    objects.tried(Kind::PriorityClass)
+        && !has_kubelets(objects)
+        && (referenced < 2 || controllers.iter().any(|kind| objects.tried(*kind)))
 }
 
 #[cfg(test)]
@@ -111,7 +185,7 @@ mod tests {
             let pod = serde_json::json!({"metadata": {"name": "web-5d-1", "namespace": "app",
                 "labels": labels, "ownerReferences": owner}});
             objects.insert(Kind::Pod, pod).unwrap();
-            missing_kinds(&objects).unwrap()
+            missing_kinds(&objects)
         };
         let hash = serde_json::json!({"pod-template-hash": "5d"});
         assert_eq!(lacking(hash), BTreeSet::from([Kind::Deployment, Kind::ReplicaSet]));
@@ -129,7 +203,7 @@ mod tests {
                 let pod = serde_json::json!({"metadata": {"name": set, "ownerReferences": owner}});
                 objects.insert(Kind::Pod, pod).unwrap();
             }
-            missing_kinds(&objects).unwrap()
+            missing_kinds(&objects)
         };
         assert_eq!(lacking(&["proxy"]), BTreeSet::new());
         assert_eq!(lacking(&["proxy", "logs"]), BTreeSet::from([Kind::DaemonSet]));

@@ -1,6 +1,8 @@
 //! Detects UTF-16 input, and builds errors for other encodings that are not UTF-8.
 
-use encoding_rs::{Encoding, UTF_16BE, UTF_16LE};
+use std::borrow::Cow;
+
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 
 use crate::cluster::input_error::InputError;
 use crate::cluster::position::Position;
@@ -20,6 +22,11 @@ pub(super) fn utf16(beginning: &[u8]) -> Option<&'static Encoding> {
         [0xfe, 0xff, ..] | [0, 1..=0xff, 0, 1..=0xff, ..] => Some(UTF_16BE),
         _ => None,
     }
+}
+
+/// Decodes the beginning of an input for sniffing, and replaces what is invalid.
+pub(super) fn decode_lossy(beginning: &[u8]) -> Cow<'_, str> {
+    utf16(beginning).unwrap_or(UTF_8).decode_with_bom_removal(beginning).0
 }
 
 /// Builds the error for invalid UTF-8 at `offset`. `start` is the position of `bytes` in the input.

@@ -11,8 +11,9 @@ use serde_json::{Deserializer, Value};
 use super::encoding;
 use super::node::{Node, Step, TypeMismatch};
 use super::sink::{Item, ListContext, Sink};
+use super::terminal::TerminalLine;
 use super::text::TextReader;
-use super::{CODE_FENCE_HINT, DUMP_TRAILER, LOGS_END, LOGS_START, Limits};
+use super::{CODE_FENCE_HINT, LOGS_END, LOGS_START, Limits};
 use crate::cluster::input_error::{InputError, plain};
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
@@ -20,6 +21,9 @@ use crate::cluster::position::Position;
 
 /// The byte order mark. Concatenated files may have one before each document.
 const BYTE_ORDER_MARK: char = '\u{feff}';
+
+/// Number of bytes of a line that are used to recognize a prompt, a warning or an error.
+const MAX_TERMINAL_LINE: usize = 1024;
 
 /// Feeds all documents from `reader` to the sink.
 pub(super) fn read(
@@ -30,6 +34,9 @@ pub(super) fn read(
     let mut scanner = Scanner { reader, place: Position::START, left: limits.json, limits };
     loop {
         scanner.skip_whitespace()?;
+        if scanner.terminal_line(sink)? {
+            continue;
+        }
         match scanner.peek()? {
             None => return Ok(()),
             Some(b'{') => {
@@ -40,15 +47,13 @@ pub(super) fn read(
                 sink.summary.documents += 1;
                 scanner.items(sink, &ListContext::Nothing, &mut Vec::new())?;
                 sink.end_of_document(true);
+                sink.check_count()?;
             }
             Some(_) if scanner.fill()?.starts_with(BYTE_ORDER_MARK) => {
                 scanner.take(BYTE_ORDER_MARK.len_utf8(), &mut String::new())?
             }
             Some(b'=') => scanner.logs()?,
             Some(b'#' | b'/') => scanner.line(&mut String::new())?,
-            Some(b'C') if scanner.fill()?.starts_with(DUMP_TRAILER) => {
-                scanner.line(&mut String::new())?
-            }
             Some(byte) => return Err(scanner.unexpected(byte)),
         }
     }
@@ -194,6 +199,21 @@ impl<R: Read> Scanner<R> {
             0 => encoding::MIXED_ENCODING_HINT,
             _ => "JSON input is one object after the other, each beginning with {",
         })
+    }
+
+    /// Skips a prompt, a warning or an error between documents. Returns whether there was one.
+    fn terminal_line(&mut self, sink: &mut Sink<'_>) -> Result<bool, InputError> {
+        let next = self.fill()?;
+        let next = &next[..next.floor_char_boundary(MAX_TERMINAL_LINE)];
+        if next.starts_with(['{', '=']) {
+            return Ok(false);
+        }
+        let Some(line) = next.lines().next().and_then(TerminalLine::parse) else {
+            return Ok(false);
+        };
+        sink.terminal_line(line);
+        self.line(&mut String::new())?;
+        Ok(true)
     }
 
     /// Skips a block of container logs in a cluster dump.

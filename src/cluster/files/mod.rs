@@ -1,36 +1,42 @@
-//! Reads cluster objects from YAML or JSON files, directories and streams.
+//! Reads cluster objects from YAML or JSON files, directories, archives and streams.
 //!
 //! ```text
-//! inputs ─► encoding ─► json (text, item by item)  ─┐
-//!                   └─► yaml (document by document) ─┴► sink (which kind? a list?) ─► Snapshot
+//! walk (folders, archives) ─► encoding ─► json (item by item) ────────┐
+//!                                     └─► yaml (document by document) ─┴► sink ─► Snapshot
 //! ```
 //!
 //! Parsing is half of the job. The other half is deciding what the files cover. `kubectl get a,b,c
 //! -o yaml` leaves no trace of a kind without objects, so an absent kind counts as not read. Only
 //! an empty typed list, or `--complete`, proves that there are none. `captures` recognizes partial
-//! captures, and `contradictions` checks `--complete` against the objects. `saved` handles the
+//! captures, and `contradictions` checks `--complete` against the objects. `omissions` collects
+//! errors and skipped files, and `extent` records the result for each kind. `saved` handles the
 //! files of the `snapshot` command, which record their coverage.
 
+mod archive;
 mod captures;
 mod contradictions;
 mod encoding;
+mod extent;
 mod json;
 mod node;
+mod omissions;
 mod saved;
 mod sink;
+mod terminal;
 #[cfg(test)]
 mod tests;
 mod text;
+mod walk;
 mod yaml;
 
 use std::collections::BTreeSet;
-use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use encoding_rs_io::DecodeReaderBytesBuilder;
 
-use self::captures::{CaptureLayout, Extent};
+use self::captures::CaptureLayout;
+use self::extent::Evidence;
 use self::node::{Node, TypeMismatch};
 #[cfg(test)]
 pub(crate) use self::saved::Frame;
@@ -40,7 +46,7 @@ use self::text::TextReader;
 use super::input_error::{InputError, plain};
 use super::kinds::Kind;
 use super::position::Position;
-use super::snapshot::{Assumed, NotRead, Reason, Scope, Snapshot, Source};
+use super::snapshot::{Assumed, Snapshot, Source};
 
 /// Markers around the container logs that `kubectl cluster-info dump` prints between its lists.
 const LOGS_START: &str = "==== START logs for container ";
@@ -50,8 +56,9 @@ const LOGS_END: &str = "==== END logs for container ";
 /// does.
 const EVENTS: &str = "EventList";
 
-/// The last line of `kubectl cluster-info dump`, which also goes to standard output.
-const DUMP_TRAILER: &str = "Cluster info dumped to ";
+/// Hint for files that lack objects. Unlike `kubectl get`, `snapshot` records what it could not read.
+pub const CAPTURE_HINT: &str =
+    "capture the whole cluster: pipe `kubectl gpustack-ha snapshot` into this command with `-f -`";
 
 /// Hint for syntax errors.
 const SYNTAX_HINT: &str = "correct this place, or capture the objects again";
@@ -70,7 +77,7 @@ const SNIFF_BYTES: u64 = 1 << 20;
 /// Stack size in bytes for the YAML parser, enough for the maximum nesting depth in a debug build.
 const YAML_STACK: usize = 32 << 20;
 
-/// Input size limits in bytes.
+/// Input limits. Sizes are in bytes. `docs/files.md` lists them.
 #[derive(Clone, Copy, Debug)]
 struct Limits {
     /// Limit for a YAML input, which is held in memory.
@@ -79,6 +86,14 @@ struct Limits {
     json: u64,
     /// Limit for one JSON object.
     object: usize,
+    /// Limit for all that one input unpacks to.
+    unpacked: u64,
+    /// Limit for a zip archive, which is held in memory.
+    zip: u64,
+    /// Maximum number of files in one input.
+    files: usize,
+    /// Maximum number of objects in one input.
+    objects: usize,
 }
 
 impl Limits {
@@ -87,10 +102,14 @@ impl Limits {
         // kubectl's output for 150,000 pods exceeds 2 GiB.
         json: 16 << 30,
         object: 256 << 20,
+        unpacked: 16 << 30,
+        zip: 1 << 30,
+        files: 1_000_000,
+        objects: 3_000_000,
     };
 }
 
-/// Reads files, directories, streams, or `-` for standard input, into one snapshot.
+/// Reads files, directories, archives, streams, or `-` for standard input, into one snapshot.
 ///
 /// `complete` declares that the inputs together hold every relevant object in the cluster.
 ///
@@ -105,22 +124,14 @@ fn read_within(inputs: &[PathBuf], complete: bool, limits: Limits) -> Result<Sna
     let listings = &mut snapshot.objects;
     let (mut stated, mut held) = (BTreeSet::new(), CaptureLayout::default());
     let (mut saved, mut endpoint) = (None, None);
+    let mut omissions = BTreeSet::new();
     for input in inputs {
-        let mut sink = Sink::new(listings);
+        let mut sink = Sink::new(listings, limits.objects);
         let name = name_of(input);
-        if input.as_os_str() == "-" {
-            stream(&mut io::stdin().lock(), limits, &mut sink)
-                .map_err(|error| error.with_input(&name))?;
-        } else if input.is_dir() {
-            sink.folder = true;
-            for file in manifests(input)? {
-                read_directory_entry(&file, limits, &mut sink)?;
-            }
-        } else {
-            open(input, limits, &mut sink)?;
-        }
-        check_has_objects(&sink.summary).map_err(|error| error.with_input(&name))?;
+        walk::read(input, limits, &mut sink)?;
+        check_has_objects(&sink.summary, sink.folder).map_err(|error| error.with_input(&name))?;
         endpoint = sink.summary.endpoint.take().or(endpoint);
+        omissions.append(&mut sink.summary.omissions);
         stated.append(&mut sink.summary.stated);
         held.lists.append(&mut sink.summary.held.lists);
         held.single.append(&mut sink.summary.held.single);
@@ -135,15 +146,21 @@ fn read_within(inputs: &[PathBuf], complete: bool, limits: Limits) -> Result<Sna
     }
     let names: Vec<String> = inputs.iter().map(|input| name_of(input)).collect();
     if stated.is_empty() && saved.is_none() {
-        return Err(InputError::new("no objects: the lists are empty")
+        let why = match omissions.first() {
+            Some(omission) if names == [omission.file.clone()] => {
+                format!("the file {}", omission.cause)
+            }
+            Some(omission) => omission.describe(),
+            None => "the lists are empty".to_owned(),
+        };
+        return Err(InputError::new(format!("no objects: {why}"))
             .with_input(&names.join(", "))
-            .with_hint(capture_hint()));
+            .with_hint(CAPTURE_HINT));
     }
     snapshot.objects.default_namespace();
-    cover_stated(&mut snapshot, &stated, &held);
-    if captures::has_kubelets(&snapshot.objects) && saved.is_none() {
-        snapshot.assumed.extend(assume_no_other_pdbs(&snapshot, &stated, &held));
-    }
+    let evidence = Evidence { stated, layout: held, omissions };
+    evidence.cover_stated(&mut snapshot);
+    let from_kubectl = captures::has_kubelets(&snapshot.objects) && saved.is_none();
     if snapshot.objects.pods.presume_ready() {
         snapshot.assumed.push(Assumed {
             what: "the pods are Ready".to_owned(),
@@ -151,7 +168,7 @@ fn read_within(inputs: &[PathBuf], complete: bool, limits: Limits) -> Result<Sna
             given: false,
         });
     }
-    let named = match stated.contains(&Kind::Node) || saved.is_some() {
+    let named = match evidence.stated.contains(&Kind::Node) || saved.is_some() {
         true => Vec::new(),
         false => captures::nodes_from_pods(&snapshot.objects),
     };
@@ -161,110 +178,21 @@ fn read_within(inputs: &[PathBuf], complete: bool, limits: Limits) -> Result<Sna
     snapshot.control_plane_endpoint = endpoint.or(snapshot.control_plane_endpoint);
     let of_input = |error: InputError| error.with_input(&names.join(", "));
     contradictions::check_names(&snapshot.objects).map_err(of_input)?;
-    let mut lacking = BTreeSet::new();
     if complete {
-        match contradictions::missing_kinds(&snapshot.objects) {
-            Ok(kinds) => lacking = kinds,
-            Err(error) => snapshot.contradiction = Some(of_input(error)),
-        }
+        snapshot.contradiction = contradictions::check_pods(&snapshot.objects).err().map(of_input);
         snapshot.complete = snapshot.contradiction.is_none();
-        lacking.extend((!named.is_empty()).then_some(Kind::Node));
     }
-    cover_absent(&mut snapshot, &stated, &held, &lacking);
+    let mut lacking = contradictions::missing_kinds(&snapshot.objects);
+    lacking.extend((!named.is_empty()).then_some(Kind::Node));
+    evidence.cover_absent(&mut snapshot, &lacking);
+    if from_kubectl && let Some(assumed) = evidence.assume_no_other_pdbs(&snapshot) {
+        snapshot.assumed.insert(0, assumed);
+    }
+    snapshot.omissions = evidence.relevant_omissions();
     named.into_iter().for_each(|node| snapshot.objects.nodes.insert(node));
     snapshot.objects.settle();
     Ok(snapshot)
 }
-
-/// Records the coverage of the kinds that appear in the files. One object implies that its whole
-/// kind was captured, unless the capture shows signs of being partial.
-fn cover_stated(snapshot: &mut Snapshot, stated: &BTreeSet<Kind>, held: &CaptureLayout) {
-    let complete = snapshot.complete;
-    let pods = captures::pod_extent(held, &snapshot.objects, complete);
-    let running = captures::has_kubelets(&snapshot.objects);
-    for &kind in stated {
-        let reach = match kind {
-            Kind::Pod => pods.clone(),
-            _ if !kind.info().namespaced || held.single.contains(&kind) || !running => {
-                Extent::Whole
-            }
-            _ => in_single_namespaces(held, kind)
-                .filter(|part| contradictions::owned_elsewhere(&snapshot.objects, kind, part))
-                .map_or(Extent::Whole, Extent::Namespaces),
-        };
-        let scopes = match &reach {
-            Extent::Whole => {
-                snapshot.objects.cover(kind, Scope::Cluster, Ok(()));
-                continue;
-            }
-            Extent::Namespaces(part) => part.iter().cloned().map(Scope::Namespace).collect(),
-            Extent::Node(node) => vec![Scope::Node(node.clone())],
-            Extent::Part => Vec::new(),
-        };
-        let (scope, reason) = (Scope::Cluster, reach.reason());
-        snapshot.objects.cover(kind, scope.clone(), Err(NotRead { kind, scope, reason }));
-        for scope in scopes {
-            snapshot.objects.cover(kind, scope, Ok(()));
-        }
-    }
-}
-
-/// Records for each kind that is absent from the files whether it is empty or was not read. The
-/// kinds in `lacking` are known to exist in the cluster.
-fn cover_absent(
-    snapshot: &mut Snapshot,
-    stated: &BTreeSet<Kind>,
-    held: &CaptureLayout,
-    lacking: &BTreeSet<Kind>,
-) {
-    let complete = snapshot.complete;
-    // Every cluster has two built-in PriorityClasses (`pkg/apis/scheduling/v1/helpers.go`). If the
-    // files have none, assume that RuntimeClasses were not captured either.
-    let classes = stated.contains(&Kind::PriorityClass);
-    let running = captures::has_kubelets(&snapshot.objects);
-    // `--complete` does not override a read failure that a saved snapshot recorded.
-    let untried = Kind::ALL.iter().filter(|kind| !snapshot.objects.tried(**kind));
-    for kind in untried.copied().collect::<Vec<_>>() {
-        let reason = match kind {
-            Kind::PriorityClass | Kind::RuntimeClass if !classes => Some(Reason::NotWhole),
-            // Every kubelet renews a Lease (`pkg/kubelet/kubelet.go`, since 1.14).
-            Kind::Lease if running => Some(Reason::NotWhole),
-            // The API server registers its own APIs as APIServices
-            // (`kube-aggregator/pkg/controllers/autoregister`). If none of these kinds is present,
-            // they were not captured.
-            _ if CALLOUT_KINDS.contains(&kind)
-                && running
-                && !CALLOUT_KINDS.iter().any(|kind| stated.contains(kind)) =>
-            {
-                Some(Reason::NotWhole)
-            }
-            _ if lacking.contains(&kind) => Some(Reason::NotWhole),
-            _ if !complete || kind.optional() => Some(Reason::NotInFiles),
-            _ if captures::is_cluster_dump(held) && !captures::dump_includes(kind) => {
-                Some(Reason::NotInFiles)
-            }
-            _ => None,
-        };
-        let missing = |reason| NotRead { kind, scope: Scope::Cluster, reason };
-        let outcome = reason.map_or(Ok(()), |reason| Err(missing(reason)));
-        snapshot.objects.cover(kind, Scope::Cluster, outcome);
-    }
-}
-
-/// Returns the namespaces in which `kind` was captured, if every list of it covers a single
-/// namespace.
-fn in_single_namespaces(held: &CaptureLayout, kind: Kind) -> Option<Vec<String>> {
-    let those = held.lists.iter().filter(|list| list.kinds.contains(&kind));
-    those.map(|list| list.namespace.clone()).collect()
-}
-
-/// Kinds that make the API server call other services.
-const CALLOUT_KINDS: [Kind; 4] = [
-    Kind::MutatingWebhookConfiguration,
-    Kind::ValidatingWebhookConfiguration,
-    Kind::ApiService,
-    Kind::CustomResourceDefinition,
-];
 
 /// The kinds that `kubectl get all` prints, plus nodes.
 const GET_ALL: [Kind; 10] = [
@@ -280,125 +208,8 @@ const GET_ALL: [Kind; 10] = [
     Kind::HorizontalPodAutoscaler,
 ];
 
-/// Returns the assumption that no other PDBs exist, if the files may have missed some. That is the
-/// case if PDBs come from a single namespace, or if the files look like the output of `kubectl get
-/// all`, which omits them.
-fn assume_no_other_pdbs(
-    snapshot: &Snapshot,
-    stated: &BTreeSet<Kind>,
-    held: &CaptureLayout,
-) -> Option<Assumed> {
-    let assumed = |what: &str, why: &str| Assumed {
-        what: what.to_owned(),
-        why: why.to_owned(),
-        given: false,
-    };
-    let budgets = Kind::PodDisruptionBudget;
-    if snapshot.complete {
-        let all = stated.contains(&Kind::ReplicaSet)
-            && stated.contains(&Kind::Service)
-            && stated.iter().all(|kind| GET_ALL.contains(kind));
-        return all.then(|| {
-            assumed(
-                "there are no PDBs",
-                "the files hold none, and `kubectl get all` leaves them out",
-            )
-        });
-    }
-    match in_single_namespaces(held, budgets)?.as_slice() {
-        [one] if snapshot.objects.namespaces().len() > 1 && stated.contains(&budgets) => {
-            Some(assumed(
-                &format!("there are no PDBs outside of namespace {one}"),
-                "the list of them holds those of one namespace",
-            ))
-        }
-        _ => None,
-    }
-}
-
 fn name_of(input: &Path) -> String {
     if input.as_os_str() == "-" { "standard input".to_owned() } else { input.display().to_string() }
-}
-
-/// Returns the sorted paths of all manifests below a directory. Follows symlinks to files, but not
-/// to directories.
-fn manifests(directory: &Path) -> Result<Vec<PathBuf>, InputError> {
-    let mut found = Vec::new();
-    let mut pending = vec![directory.to_owned()];
-    while let Some(directory) = pending.pop() {
-        let failed = |error: &io::Error| io_error(error).with_input(&name_of(&directory));
-        for entry in fs::read_dir(&directory).map_err(|error| failed(&error))? {
-            let entry = entry.map_err(|error| failed(&error))?;
-            let path = entry.path();
-            if entry.file_type().map_err(|error| failed(&error))?.is_dir() {
-                pending.push(path);
-            } else if path.extension().is_some_and(|extension| {
-                ["yaml", "yml", "json"].iter().any(|known| extension == *known)
-            }) && path.is_file()
-            {
-                found.push(path);
-            }
-        }
-    }
-    if found.is_empty() {
-        return Err(InputError::new("a directory without manifests")
-            .with_input(&name_of(directory))
-            .with_hint(
-                "manifests are files that end in .yaml, .yml or .json, here or in \
-                directories below",
-            ));
-    }
-    found.sort();
-    Ok(found)
-}
-
-fn open(path: &Path, limits: Limits, sink: &mut Sink<'_>) -> Result<(), InputError> {
-    File::open(path)
-        .map_err(|error| io_error(&error))
-        .and_then(|mut file| stream(&mut file, limits, sink))
-        .map_err(|error| error.with_input(&name_of(path)))
-}
-
-/// Reads a file found in a directory. Directories may also hold logs, metrics or settings, so a
-/// file that fails to parse is skipped if it has no relevant objects.
-fn read_directory_entry(
-    path: &Path,
-    limits: Limits,
-    sink: &mut Sink<'_>,
-) -> Result<(), InputError> {
-    match open(path, limits, sink) {
-        Err(_) if is_unrelated_file(path) => {
-            sink.summary.foreign += 1;
-            Ok(())
-        }
-        outcome => outcome,
-    }
-}
-
-/// Returns whether a file that failed to parse can be skipped safely.
-///
-/// Every object has an `apiVersion`, or a `selfLink` in old dumps, so a file with neither has no
-/// objects. A file with only unsupported kinds is skipped too: redaction tools can leave duplicate
-/// keys in custom resources.
-fn is_unrelated_file(path: &Path) -> bool {
-    let mut beginning = Vec::new();
-    let read = File::open(path).and_then(|file| file.take(SNIFF_BYTES).read_to_end(&mut beginning));
-    let text = String::from_utf8_lossy(&beginning);
-    let speaks = ["apiVersion", "selfLink"].iter().any(|field| text.contains(field));
-    let whole = (beginning.len() as u64) < SNIFF_BYTES;
-    read.is_ok() && (!speaks || whole && has_only_unsupported_kinds(&text))
-}
-
-/// Returns whether YAML text has only kinds that no rule reads, at the top level or in a list.
-fn has_only_unsupported_kinds(text: &str) -> bool {
-    let kinds = text.lines().filter_map(|line| {
-        let line = line.strip_prefix("- ").or(line.strip_prefix("  ")).unwrap_or(line);
-        line.strip_prefix("kind: ")
-    });
-    let mut kinds = kinds.peekable();
-    let read = |kind: &str| Kind::ALL.iter().any(|known| known.info().kind == kind);
-    kinds.peek().is_some()
-        && !kinds.any(|kind| read(kind) || kind.strip_suffix("List").is_some_and(read))
 }
 
 /// Reads one input to its end. The first significant character selects the JSON or YAML reader.
@@ -416,7 +227,7 @@ fn stream(reader: &mut dyn Read, limits: Limits, sink: &mut Sink<'_>) -> Result<
         beginning.drain(..3);
     }
     let whole = (beginning.len() as u64) < SNIFF_BYTES - 3;
-    if !matches!(first_significant_byte(&beginning), Some(b'{' | b'[')) {
+    if !starts_as_json(&beginning) {
         return read_yaml(beginning, reader, limits, sink);
     }
     match json::read(TextReader::new(beginning.clone(), &mut *reader), limits, sink) {
@@ -427,11 +238,10 @@ fn stream(reader: &mut dyn Read, limits: Limits, sink: &mut Sink<'_>) -> Result<
     }
 }
 
-/// Returns the first byte that is not whitespace or part of a comment line. People often add a
-/// comment above a dump.
-fn first_significant_byte(text: &[u8]) -> Option<u8> {
-    let mut lines = text.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii_start);
-    lines.find_map(|line| line.first().copied().filter(|byte| !matches!(byte, b'#' | b'/')))
+/// Returns whether the first line after any comments, prompts and warnings begins like JSON.
+fn starts_as_json(beginning: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(beginning);
+    terminal::skip_preamble(&text).trim_start().starts_with(['{', '['])
 }
 
 /// Reads the rest of an input into memory and parses it as YAML.
@@ -475,10 +285,17 @@ fn limit_exceeded(what: &str, limit: u64) -> InputError {
 }
 
 fn size(bytes: u64) -> String {
-    if bytes >= 1 << 20 { format!("{} MiB", bytes >> 20) } else { format!("{bytes} bytes") }
+    match bytes {
+        0x4000_0000.. => format!("{} GiB", bytes >> 30),
+        0x10_0000.. => format!("{} MiB", bytes >> 20),
+        _ => format!("{bytes} bytes"),
+    }
 }
 
 fn io_error(error: &io::Error) -> InputError {
+    if let Some(inner) = error.get_ref().and_then(|inner| inner.downcast_ref::<InputError>()) {
+        return inner.clone();
+    }
     match error.kind() {
         io::ErrorKind::NotFound => InputError::new("no such file or directory"),
         io::ErrorKind::PermissionDenied => InputError::new("permission denied"),
@@ -514,7 +331,16 @@ fn wrong_type(object: &Node, kind: Option<Kind>, mismatch: &TypeMismatch) -> Inp
 }
 
 /// Fails if an input was empty or had only unsupported kinds.
-fn check_has_objects(summary: &InputSummary) -> Result<(), InputError> {
+fn check_has_objects(summary: &InputSummary, folder: bool) -> Result<(), InputError> {
+    // The other inputs may still give an answer, which then names this one.
+    if !summary.omissions.is_empty() {
+        return Ok(());
+    }
+    if summary.documents == 0 && folder {
+        return Err(
+            InputError::new("no file in it holds Kubernetes objects").with_hint(CAPTURE_HINT)
+        );
+    }
     if summary.documents == 0 {
         return Err(
             InputError::new("nothing in it").with_hint("did the command that wrote it fail?")
@@ -536,32 +362,7 @@ fn check_has_objects(summary: &InputSummary) -> Result<(), InputError> {
             "unknown kind: it holds only {}{more}",
             kinds.join(", ")
         ))
-        .with_hint(capture_hint()));
+        .with_hint(CAPTURE_HINT));
     }
     Ok(())
-}
-
-fn capture_hint() -> String {
-    format!(
-        "capture what matters most: `{}`; if that printed no error, read it with `-f cluster.yaml \
-            --complete`",
-        capture_command(&MOST)
-    )
-}
-
-/// The kinds that determine the outcome of most drains.
-pub const MOST: [Kind; 3] = [Kind::Node, Kind::Pod, Kind::PodDisruptionBudget];
-
-/// Returns the kubectl command that captures all objects of `kinds`.
-///
-/// If the command covers every kind and prints no error, its output can be read with `-f
-/// cluster.yaml --complete`. Without `--complete`, a kind with no objects counts as not read.
-pub fn capture_command(kinds: &[Kind]) -> String {
-    capture(kinds, "cluster.yaml")
-}
-
-fn capture(kinds: &[Kind], file: &str) -> String {
-    let kinds = kinds.iter().filter(|kind| !kind.optional());
-    let resources: Vec<String> = kinds.map(|kind| kind.resource()).collect();
-    format!("kubectl get {} -A -o yaml > {file}", resources.join(","))
 }

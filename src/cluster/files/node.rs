@@ -34,6 +34,17 @@ pub(super) enum Data {
     Object(Vec<(String, Node)>),
 }
 
+impl Data {
+    /// Converts a float. A whole one such as `1e+09` becomes an integer, because kubectl encodes it
+    /// as one before the API server sees it.
+    fn from_float(value: f64) -> Self {
+        if value.fract() == 0.0 && value.abs() < i64::MAX as f64 {
+            return Self::Number((value as i64).into());
+        }
+        Number::from_f64(value).map_or(Self::Infinite(0..0), Self::Number)
+    }
+}
+
 impl Node {
     /// Returns a field, if this is an object.
     pub(super) fn get(&self, name: &str) -> Option<&Node> {
@@ -113,7 +124,10 @@ impl From<Value> for Node {
         let data = match value {
             Value::Null => Data::Null,
             Value::Bool(value) => Data::Bool(value),
-            Value::Number(number) => Data::Number(number),
+            Value::Number(number) => match number.as_f64().filter(|_| number.is_f64()) {
+                Some(value) => Data::from_float(value),
+                None => Data::Number(number),
+            },
             Value::String(text) => Data::Text(text),
             Value::Array(items) => Data::List(items.into_iter().map(Node::from).collect()),
             Value::Object(fields) => Data::Object(
@@ -182,7 +196,7 @@ impl<'de> Visitor<'de> for DataVisitor {
     }
 
     fn visit_f64<E: de::Error>(self, value: f64) -> Result<Data, E> {
-        Ok(Number::from_f64(value).map_or(Data::Infinite(0..0), Data::Number))
+        Ok(Data::from_float(value))
     }
 
     fn visit_str<E>(self, text: &str) -> Result<Data, E> {

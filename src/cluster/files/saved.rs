@@ -149,8 +149,12 @@ impl Gap {
     fn new(missing: &NotRead) -> Option<Self> {
         let (reason, message) = match &missing.reason {
             Reason::Forbidden => (Why::Forbidden, None),
-            Reason::Failed(message) => (Why::Failed, Some(message.clone())),
+            // Saved as a failure, so that `--complete` does not override it later.
+            Reason::Failed(message) | Reason::Omitted(message) => {
+                (Why::Failed, Some(message.clone()))
+            }
             Reason::NotInFiles
+            | Reason::LeftOut
             | Reason::OneNamespace
             | Reason::OneNode
             | Reason::NotWhole

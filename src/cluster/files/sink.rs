@@ -8,7 +8,9 @@ use serde::de::{DeserializeOwned, IgnoredAny, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer as _};
 
 use super::captures::{CaptureLayout, ListSummary};
+use super::omissions::{self, Effect, Omission};
 use super::saved;
+use super::terminal::TerminalLine;
 use crate::cluster::input_error::{InputError, plain};
 use crate::cluster::kinds::Kind;
 use crate::cluster::kubeadm::ConfigMap;
@@ -90,7 +92,9 @@ struct ListMeta {
 impl ListMeta {
     /// Returns the name of the field that marks this list as one page of a longer list, if any.
     fn pagination_field(&self) -> Option<&'static str> {
-        let next = self.next.as_ref().is_some_and(|next| !next.is_empty());
+        // Harvester's support-bundle-kit writes an empty token as the text "null". A real token is
+        // base64-encoded JSON (`staging/src/k8s.io/apiserver/pkg/storage/continue.go`).
+        let next = self.next.as_deref().is_some_and(|next| !matches!(next, "" | "null"));
         next.then_some("continue").or((self.remaining > Some(0)).then_some("remainingItemCount"))
     }
 }
@@ -135,6 +139,15 @@ impl Shape {
             Head::default()
         }
     }
+}
+
+/// The fields of a document that is skipped, which show whether it could matter.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+struct SkippedFields {
+    metadata: Option<IgnoredAny>,
+    /// The error message of a `Status`.
+    message: Option<String>,
 }
 
 /// An object in either representation: JSON text or a parsed YAML value.
@@ -250,6 +263,8 @@ pub(super) struct InputSummary {
     pub(super) held: CaptureLayout,
     /// Number of skipped documents and files in a directory.
     pub(super) foreign: usize,
+    /// Evidence that objects are missing.
+    pub(super) omissions: BTreeSet<Omission>,
     /// The header of a saved snapshot.
     pub(super) saved: Option<saved::Frame>,
     /// kubeadm's `controlPlaneEndpoint`.
@@ -260,8 +275,12 @@ pub(super) struct InputSummary {
 pub(super) struct Sink<'a> {
     pub(super) listings: &'a mut Listings,
     pub(super) summary: InputSummary,
-    /// Whether the input is a directory, which may contain unrelated files.
+    /// Whether the input is a directory or an archive, which may contain unrelated files.
     pub(super) folder: bool,
+    /// The name of the current file.
+    pub(super) file: String,
+    /// Maximum number of objects and lists.
+    max_objects: usize,
     nesting: u32,
     /// Whether the current document has items that are not Kubernetes objects.
     passed_over: bool,
@@ -274,16 +293,59 @@ pub(super) struct Sink<'a> {
 }
 
 impl<'a> Sink<'a> {
-    pub(super) fn new(listings: &'a mut Listings) -> Self {
+    pub(super) fn new(listings: &'a mut Listings, max_objects: usize) -> Self {
         Self {
             summary: InputSummary::default(),
             folder: false,
+            file: String::new(),
+            max_objects,
             nesting: 0,
             passed_over: false,
             typed: None,
             before: Kind::ALL.iter().map(|kind| (*kind, listings.count(*kind))).collect(),
             listings,
             loaded: BTreeSet::new(),
+        }
+    }
+
+    /// Returns the number of objects of supported kinds and of lists read so far.
+    pub(super) fn objects(&self) -> usize {
+        self.summary.known + self.summary.held.lists.len()
+    }
+
+    /// Fails if the input has too many objects to keep in memory.
+    pub(super) fn check_count(&self) -> Result<(), InputError> {
+        if self.objects() <= self.max_objects {
+            return Ok(());
+        }
+        let what = format!("over the limit of {} objects for one input", self.max_objects);
+        Err(InputError::new(what).with_hint("capture one cluster, and each object once"))
+    }
+
+    pub(super) fn omit(&mut self, omission: Omission) {
+        self.summary.omissions.insert(omission);
+    }
+
+    /// Records what a line between documents says about missing objects.
+    pub(super) fn terminal_line(&mut self, line: TerminalLine<'_>) {
+        self.summary.omissions.extend(match line {
+            TerminalLine::Prompt(command) => Omission::from_command(&self.file, command),
+            TerminalLine::Error(message) => Omission::from_error(&self.file, message),
+            TerminalLine::Notice => None,
+        });
+    }
+
+    /// Records that an object was skipped for lack of `apiVersion` or `kind`, if its kind may be a
+    /// supported one.
+    fn skip_untyped<I: Item>(&mut self, head: &Head, object: &I) {
+        if object.part::<SkippedFields>().unwrap_or_default().metadata.is_none() {
+            return;
+        }
+        let shape = object.part::<Shape>().unwrap_or_default().head();
+        let kind = if head.kind().is_empty() { shape.kind() } else { head.kind() };
+        if let Some(kind) = omissions::kind_of_field(kind) {
+            let why = "its objects lack apiVersion or kind";
+            self.omit(Omission::skipped(&self.file, why, BTreeSet::from([kind]), Effect::Partial));
         }
     }
 
@@ -302,7 +364,7 @@ impl<'a> Sink<'a> {
         if self.nesting == 0 {
             self.end_of_document(list);
         }
-        Ok(())
+        self.check_count()
     }
 
     /// Records the summary of the document that just ended.
@@ -353,6 +415,13 @@ impl<'a> Sink<'a> {
         // list, and fails below.
         if self.folder && !says_its_kind && self.loaded.is_empty() {
             self.summary.foreign += 1;
+            self.skip_untyped(&head, &document);
+            items.iter().flatten().for_each(|item| self.skip_untyped(&Head::default(), item));
+            return Ok(());
+        }
+        if self.folder && (head.api_version(), head.kind()) == ("v1", "Status") {
+            let message = document.part::<SkippedFields>()?.message.unwrap_or_default();
+            self.terminal_line(TerminalLine::Error(&message));
             return Ok(());
         }
         if items.is_some() && head.kind().is_empty() {
@@ -443,6 +512,7 @@ impl<'a> Sink<'a> {
     /// its list give a supported kind. Output of kubectl and the API server always meets the last
     /// condition.
     pub(super) fn first(&mut self, text: &str, around: &ListContext) -> Option<usize> {
+        self.check_count().ok()?;
         let mut head = Head::leading(text);
         if let ListContext::Typed(typed) = around
             && head.is_empty()
@@ -462,6 +532,7 @@ impl<'a> Sink<'a> {
         item: I,
         around: &ListContext,
     ) -> Result<Option<I>, InputError> {
+        self.check_count()?;
         let mut head: Head = item.part()?;
         if head.is_empty() {
             match around {
@@ -474,6 +545,7 @@ impl<'a> Sink<'a> {
             // Support bundles also store lists of other things, such as API discovery data.
             Err(_) if self.folder => {
                 self.passed_over = true;
+                self.skip_untyped(&head, &item);
                 return Ok(None);
             }
             class => class.map_err(|error| item.with_position(error))?,

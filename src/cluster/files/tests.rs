@@ -1,12 +1,15 @@
 use std::fmt::Write as _;
+use std::fs::{self, File};
 
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use tempfile::TempDir;
 
 use super::*;
+use crate::cluster::snapshot::{NotRead, Reason, Scope};
 
 mod as_saved;
+mod bundles;
 
 const POD: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: a, namespace: x}\n";
 
@@ -367,7 +370,7 @@ fn inconsistent_files_are_detected() {
         status: {readyReplicas: 2}}";
     insta::assert_snapshot!(whole(deployment).unwrap_err(), @r#"
     not the whole cluster, as --complete claims: there are no pods, but Deployment x/d has ready ones
-    hint: capture them too, and add `-f more.yaml`: `kubectl get pods -A -o yaml > more.yaml`; or leave out --complete
+    hint: capture the whole cluster: pipe `kubectl gpustack-ha snapshot` into this command with `-f -`
     "#);
     insta::assert_snapshot!(fault("{apiVersion: v1, kind: Node, metadata: {name: --all}}"), @r#"
     cannot read in.yaml: Node --all: metadata.name begins with `-`
@@ -525,9 +528,9 @@ fn single_namespace_list_does_not_cover_the_cluster() {
         load(listed(set)).unwrap().replica_sets.in_namespace("kube-system").unwrap().len(),
         1
     );
-    // A single object, or a list that spans namespaces, covers the whole kind.
-    assert_eq!(elsewhere(&format!("{}---\n{set}\n", listed(""))), Ok(0));
-    let other = set.replace("name: r, namespace: kube-system", "name: s, namespace: app");
+    // Objects cover the whole kind if they include the owners of the running pods.
+    assert!(elsewhere(&format!("{}---\n{set}\n", listed(""))).is_err());
+    let other = set.replace("namespace: kube-system", "namespace: app");
     assert_eq!(elsewhere(&listed(&format!("{set}, {other}"))), Ok(1));
     let whole = claimed(&listed(set));
     assert_eq!(whole.replica_sets.in_namespace("app").unwrap_err().reason, Reason::OneNamespace);
@@ -635,14 +638,13 @@ fn directories_are_read_recursively_in_order() {
 
     fs::remove_file(path("a/pod.yml")).unwrap();
     let error = read(&[path("a")], false).unwrap_err();
-    assert!(error.to_string().ends_with("/a: a directory without manifests"), "{error}");
-    assert!(error.hint().unwrap().contains(".yml"));
+    assert!(error.to_string().ends_with("/a: no file in it holds Kubernetes objects"), "{error}");
     let error = read(&[path("c.yaml")], false).unwrap_err();
     assert!(
         error.to_string().ends_with("c.yaml: unknown kind: it holds only ConfigMap (1)"),
         "{error}"
     );
-    assert!(error.hint().unwrap().contains("kubectl get nodes,"));
+    assert!(error.hint().unwrap().contains("kubectl gpustack-ha snapshot"));
     let error = read(&[path("none")], false).unwrap_err();
     assert!(error.to_string().ends_with("/none: no such file or directory"), "{error}");
 }
@@ -737,10 +739,8 @@ fn type_errors_name_object_field_and_position() {
 #[test]
 fn invalid_inputs_report_position_and_cause() {
     insta::assert_snapshot!(fault("Error from server (Forbidden): pods is forbidden\n"), @r#"
-    cannot read in.yaml, line 1, column 1: no apiVersion and no kind: not a Kubernetes object
-      1 | Error from server (Forbidden): pods is forbidden
-        | ^
-    hint: every document needs apiVersion and kind, as `kubectl get … -o yaml` prints them
+    cannot read in.yaml: no objects: the file holds a Forbidden error
+    hint: capture the whole cluster: pipe `kubectl gpustack-ha snapshot` into this command with `-f -`
     "#);
     insta::assert_snapshot!(fault("just a word\n"), @r#"
     cannot read in.yaml, line 1, column 1: expected a Kubernetes object, found the text "just a word"
@@ -799,7 +799,7 @@ fn invalid_inputs_report_position_and_cause() {
     "#);
     insta::assert_snapshot!(fault("apiVersion: v1\nkind: List\nitems: []\n"), @r#"
     cannot read in.yaml: no objects: the lists are empty
-    hint: capture what matters most: `kubectl get nodes,pods,poddisruptionbudgets.policy -A -o yaml > cluster.yaml`; if that printed no error, read it with `-f cluster.yaml --complete`
+    hint: capture the whole cluster: pipe `kubectl gpustack-ha snapshot` into this command with `-f -`
     "#);
     insta::assert_snapshot!(fault("apiVersion: v1\nkind: PodList\nmetadata: {continue: abc}\nitems: \
         []\n"), @r#"
@@ -965,7 +965,7 @@ fn alias_and_nesting_bombs_fail_fast() {
 
 #[test]
 fn size_limits_are_enforced() {
-    let limits = Limits { yaml: 100, json: 200, object: 80 };
+    let limits = Limits { yaml: 100, json: 200, object: 80, ..Limits::DEFAULT };
     let pod = |name: &str| {
         format!("{{\"kind\":\"Pod\",\"apiVersion\":\"v1\",\"metadata\":{{\"name\":\"{name}\"}}}}\n")
     };
@@ -983,14 +983,6 @@ fn size_limits_are_enforced() {
       1 | {"kind":"Pod","apiVersion":"v1","metadata":
         |                                            ^;
     "#);
-}
-
-#[test]
-fn the_capture_command_names_resources() {
-    assert_eq!(
-        capture_command(&[Kind::Node, Kind::Deployment, Kind::PodDisruptionBudget]),
-        "kubectl get nodes,deployments,poddisruptionbudgets.policy -A -o yaml > cluster.yaml"
-    );
 }
 
 proptest! {

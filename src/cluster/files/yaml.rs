@@ -13,7 +13,8 @@ use serde_saphyr::{Error, Options};
 
 use super::node::{Data, Node, TypeMismatch};
 use super::sink::{Head, Item, ListContext, MISSING_KIND_HINT, Sink};
-use super::{CODE_FENCE_HINT, DUMP_TRAILER, LOGS_END, LOGS_START};
+use super::terminal::TerminalLine;
+use super::{CODE_FENCE_HINT, LOGS_END, LOGS_START};
 use crate::cluster::input_error::{InputError, plain};
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
@@ -32,7 +33,7 @@ const NO_BREAK: char = '\u{a0}';
 
 /// Feeds all documents in `text` to the sink.
 pub(super) fn read(text: &str, sink: &mut Sink<'_>) -> Result<(), InputError> {
-    let documents = split_documents(text);
+    let documents = split_documents(text, sink);
     let mut line = (0_u32, 0);
     for (index, range) in documents.iter().enumerate() {
         line = (line.0 + newlines(&text[line.1..range.start]), range.start);
@@ -51,11 +52,12 @@ fn newlines(text: &str) -> u32 {
 }
 
 /// Splits text into documents, and drops empty ones and the container logs of a cluster dump.
+/// Prompts, warnings and errors go to the sink, and end a document.
 ///
 /// Scanning lines is enough, because a marker at the start of a line counts even inside quoted and
 /// block scalars (YAML 1.2, 9.1.2). A second top-level `apiVersion` also starts a document, because
 /// kubectl prints no marker and people append its output to one file.
-fn split_documents(text: &str) -> Vec<Range<usize>> {
+fn split_documents(text: &str, sink: &mut Sink<'_>) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let (mut start, mut offset) = (0, 0);
     let (mut marked, mut content) = (false, false);
@@ -75,7 +77,8 @@ fn split_documents(text: &str) -> Vec<Range<usize>> {
                 .filter(|rest| rest.is_empty() || rest.starts_with([' ', '\t']))
         };
         logs = bare.starts_with(LOGS_START);
-        if bare.starts_with(DUMP_TRAILER) {
+        if let Some(line) = TerminalLine::parse(bare).filter(|_| !logs) {
+            sink.terminal_line(line);
             if content {
                 found.push(start..offset);
             }

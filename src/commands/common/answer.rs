@@ -9,7 +9,6 @@ use crate::checks::drain::ending::CAUSES;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::files;
 use crate::cluster::input_error::InputError;
-use crate::cluster::kinds::Kind;
 use crate::cluster::progress::Progress;
 use crate::cluster::snapshot::{NotRead, Reason, Snapshot};
 use crate::document::accepted::Accepted;
@@ -346,22 +345,12 @@ fn workers_alone() -> Failure {
 
 fn cannot_look(missing: &NotRead) -> Failure {
     let hint = match missing.reason {
-        Reason::NotInFiles
-        | Reason::OneNamespace
-        | Reason::OneNode
-        | Reason::NotWhole
-        | Reason::Cut
-        | Reason::NoStatus => {
-            format!(
-                "capture them, too: {}",
-                files::capture_command(&[Kind::Node, Kind::Pod, Kind::Deployment])
-            )
-        }
+        _ if missing.reason.is_about_files() => files::CAPTURE_HINT.to_owned(),
         Reason::Forbidden => {
             "say where it is with -n NAMESPACE; permission to list deployments there is needed"
                 .to_owned()
         }
-        Reason::NotAsked | Reason::Failed(_) => "say where it is with -n NAMESPACE".to_owned(),
+        _ => "say where it is with -n NAMESPACE".to_owned(),
     };
     Failure::unreadable(format!("cannot look for the GPUStack installation: {missing}"), Some(hint))
 }

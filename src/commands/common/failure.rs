@@ -38,6 +38,9 @@ impl Failure {
                 hint.replace(&format!("{plain} "), &format!("{} ", kubectl.line([verb])))
             });
         }
+        let plain = format!("`{}`", Kubectl::default().snapshot());
+        self.hint =
+            self.hint.map(|hint| hint.replace(&plain, &format!("`{}`", kubectl.snapshot())));
         self
     }
 

@@ -25,21 +25,12 @@ pub fn named(
             return Err(Failure::unreadable(
                 format!("no nodes to drain: {missing}"),
                 match missing.reason {
-                    Reason::NotInFiles
-                    | Reason::OneNamespace
-                    | Reason::OneNode
-                    | Reason::NotWhole
-                    | Reason::Cut
-                    | Reason::NoStatus => Some(format!(
-                        "capture what matters most: {}",
-                        files::capture_command(&files::MOST)
-                    )),
                     Reason::Forbidden => Some(
                         "permission to list nodes is needed: where a replacement fits is \
                             unknown without it"
                             .to_owned(),
                     ),
-                    Reason::NotAsked | Reason::Failed(_) => None,
+                    reason => reason.is_about_files().then(|| files::CAPTURE_HINT.to_owned()),
                 },
             ));
         }

@@ -32,6 +32,9 @@ use crate::commands::common::failure::Failure;
 /// Number of namespaces that are always listed separately, however small the cluster is.
 const NAMESPACES_EACH: usize = 3;
 
+/// Maximum number of skipped files that are named on stderr.
+const MAX_NAMED_FILES: usize = 20;
+
 /// Namespace to search for GPUStack when a cluster-wide search is forbidden.
 const USUAL_NAMESPACE: &str = "gpustack-system";
 
@@ -105,9 +108,16 @@ pub fn from_files_in_part(source: &SourceFlags) -> Result<Snapshot, Failure> {
         .collect();
     let _progress = Progress::new(format!("reading {}", names.join(", ")), Instant::now());
     let snapshot = files::read(&source.filename, source.complete)?;
+    for omission in snapshot.omissions.iter().take(MAX_NAMED_FILES) {
+        crate::tell!("note: {}", harmless(omission, false));
+    }
+    if snapshot.omissions.len() > MAX_NAMED_FILES {
+        let more = counted(snapshot.omissions.len() - MAX_NAMED_FILES, "more file");
+        crate::tell!("note: objects may also be missing from {more}");
+    }
     if snapshot.passed_over > 0 {
         let passed = counted(snapshot.passed_over, "file");
-        crate::tell!("note: passed over what holds no Kubernetes object: {passed}");
+        crate::tell!("note: skipped {passed} without Kubernetes objects");
     }
     Ok(snapshot)
 }

@@ -23,7 +23,7 @@ mod service_account;
 
 pub use self::policies::{may_deny, policies};
 pub use self::priority::default_unread;
-pub use self::service_account::named_account;
+pub use self::service_account::{lacks_accounts, named_account};
 
 use crate::cluster::objects::{PodSpec, StringMap};
 use crate::cluster::snapshot::{NotRead, Snapshot};

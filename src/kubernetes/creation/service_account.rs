@@ -11,8 +11,14 @@ pub fn named_account(name: &str) -> bool {
     !name.is_empty() && name != "default"
 }
 
-/// Returns an obstacle if the pod's ServiceAccount is missing or was not read. Every namespace has
-/// at least one, so input files that contain none are treated as incomplete.
+/// Returns whether input files lack accounts of a namespace. Every namespace has `default`
+/// (`pkg/controller/serviceaccount/serviceaccounts_controller.go`).
+pub fn lacks_accounts(snapshot: &Snapshot, namespace: &str) -> bool {
+    snapshot.source == Source::Files
+        && snapshot.service_accounts.find(namespace, "default").is_none()
+}
+
+/// Returns an obstacle if the pod's ServiceAccount is missing or was not read.
 pub(super) fn obstacle(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> Option<Obstacle> {
     let name = spec.service_account_name.as_deref().filter(|name| named_account(name))?;
     let accounts = &snapshot.service_accounts;
@@ -22,13 +28,15 @@ pub(super) fn obstacle(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> 
     };
     match accounts.get(namespace, name) {
         Ok(Some(_)) => None,
-        Ok(None) if snapshot.source == Source::Files && accounts.seen_in(namespace).is_empty() => {
-            Some(unread(NotRead {
-                kind: Kind::ServiceAccount,
-                scope: Scope::Namespace(namespace.to_owned()),
-                reason: Reason::NotWhole,
-            }))
-        }
+        Ok(None) if lacks_accounts(snapshot, namespace) => Some(unread(NotRead {
+            kind: Kind::ServiceAccount,
+            scope: Scope::Namespace(namespace.to_owned()),
+            reason: if accounts.seen_in(namespace).is_empty() {
+                Reason::NotWhole
+            } else {
+                Reason::Cut
+            },
+        })),
         Ok(None) => Some(Obstacle::Refused(format!(
             "error looking up service account {namespace}/{name}: serviceaccount \"{name}\" not \
                 found"

@@ -56,8 +56,14 @@ impl<'p, 'a> Budgets<'p, 'a> {
                     let what = format!("which PDBs namespace {namespace} has");
                     let gap = Gap::unread(what, &missing).of(Class::Budgets);
                     // `--disable-eviction` bypasses PDBs, which is a finding of its own.
-                    let decisive = self.evicted.flags.disable_eviction;
+                    // An unread PDB that overlaps one that was read would fail the eviction.
+                    let decisive = self.evicted.flags.disable_eviction
+                        || !self.evicted.snapshot.budgets.seen_in(namespace).is_empty();
                     self.gaps.insert(if decisive { gap.decisive() } else { gap });
+                    // A PDB that was read blocks the drain whatever else is missing.
+                    for budget in self.evicted.snapshot.budgets.seen_in(namespace) {
+                        self.add_budget(budget);
+                    }
                     self.add_unread_budgets(pod_templates, namespace);
                 }
             }
@@ -161,8 +167,11 @@ impl<'p, 'a> Budgets<'p, 'a> {
             return;
         }
         let mut groups: BTreeMap<Option<WorkloadId>, Vec<CandidateId>> = BTreeMap::new();
+        let seen = self.evicted.snapshot.budgets.seen_in(namespace);
         for index in self.candidates_matching(&|pod| {
-            pod.metadata.namespace == namespace && !eviction::ignores_budgets(pod)
+            pod.metadata.namespace == namespace
+                && !eviction::ignores_budgets(pod)
+                && !seen.iter().any(|budget| eviction::selects(budget, pod))
         }) {
             let controller = self.owners.owned[index].map(|id| &self.owners.controllers[id]);
             groups.entry(controller.map(|controller| controller.workload)).or_default().push(index);

@@ -115,7 +115,7 @@ fn nodes_are_inferred_from_pods() {
         let snapshot = read(&[file.path().to_owned()], complete).unwrap();
         assert_eq!(snapshot.nodes.seen()[0].metadata.name, "n");
         assert!(snapshot.nodes.seen()[0].ready());
-        let reason = if complete { Reason::NotWhole } else { Reason::NotInFiles };
+        let reason = if complete { Reason::NotWhole } else { Reason::LeftOut };
         assert_eq!(unread(&snapshot, Kind::Node), Some(reason));
     }
 }
