@@ -339,18 +339,20 @@ fn with_victims(
     }
 }
 
-/// Returns the findings that occur under every assumption, each in its mildest form. Among equally
-/// severe forms, the one from the best case wins, because the others may state an unknown as fact.
+/// Returns the findings that occur under every assumption, each in its mildest form. A certain
+/// finding is worded as in the best case, because the other forms may state an unknown as fact.
 pub(in crate::checks) fn common(all: &[Vec<Finding>]) -> Vec<Finding> {
     let Some((last, all)) = all.split_last() else { return Vec::new() };
     last.iter()
         .filter_map(|finding| {
             let mut mild = finding.clone();
-            for others in all.iter().rev() {
+            for (index, others) in all.iter().enumerate() {
                 let same = others
                     .iter()
                     .find(|other| other.code == finding.code && other.object == finding.object)?;
-                if (same.severity, same.certainty) <= (mild.severity, mild.certainty) {
+                let order = (same.severity, same.certainty).cmp(&(mild.severity, mild.certainty));
+                let best_case = index == 0 && same.certainty == Certainty::Certain;
+                if order.is_lt() || order.is_eq() && best_case {
                     mild = same.clone();
                 }
             }

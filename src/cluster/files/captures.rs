@@ -211,6 +211,7 @@ fn selected_namespace(
     let pods = objects.pods.seen();
     let namespace = pods.iter().next()?.metadata.namespace.as_str();
     let selected = namespace != "kube-system"
+        && !objects.nodes.seen().is_empty()
         && !held.single.contains(&Kind::Pod)
         && lists.iter().all(|list| list.typed.is_none())
         && pods.iter().all(|pod| pod.metadata.namespace.as_str() == namespace)
