@@ -289,7 +289,9 @@ impl Generator {
 
     fn finish(&mut self, workload: Workload) {
         let Workload { kind, namespace, name, nodes, pod, mut spec } = workload;
-        let delay = ["0.3", "0.3", "2", "6"][self.rng.usize(..4)];
+        // A StatefulSet starts its pods one after the other, and all have to be placed in a minute.
+        let slow = if kind == "StatefulSet" { "2" } else { "6" };
+        let delay = ["0.3", "0.3", "2", slow][self.rng.usize(..4)];
         let labels = json!({"app": name});
         let mut metadata =
             json!({"labels": labels, "annotations": {"test.gpustack-ha/start-delay": delay}});
