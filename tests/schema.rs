@@ -61,6 +61,7 @@ fn views() -> Vec<(&'static str, Value)> {
         kubectl: gpustack_ha::document::kubectl::Kubectl::default(),
         all: false,
         namespace: None,
+        only: None,
     };
     let install = Some(&install);
     vec![

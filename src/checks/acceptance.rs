@@ -1,46 +1,88 @@
 //! Decides which findings are accepted, by `--accept` or by the annotation `gpustack-ha/accept`.
 
-use crate::cluster::objects::{ACCEPT, Meta};
+use crate::cluster::listing::Object;
+use crate::cluster::objects::{ACCEPT, Meta, Pod};
 use crate::cluster::snapshot::Snapshot;
-use crate::document::accepted::Accepted;
+use crate::document::accepted::{Accepted, Target};
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, ObjectRef};
+use crate::kubernetes::{selectors, workloads};
 
-/// Marks the findings that a flag accepts, or an annotation on their object or its namespace.
-pub fn mark(snapshot: &Snapshot, flags: &[Accepted], findings: &mut [Finding]) {
+use super::object;
+
+/// Marks the findings that any entry of `accept` covers.
+pub fn mark(_snapshot: &Snapshot, accept: &[Accepted], findings: &mut [Finding]) {
     for finding in findings {
-        finding.accepted = flags.iter().any(|accepted| accepted.covers(finding))
-            || is_annotated(snapshot, &finding.object, finding.code);
+        finding.accepted = accept.iter().any(|accepted| accepted.covers(finding));
     }
 }
 
-/// Returns whether the object or its namespace has an annotation that accepts the code.
-pub fn is_annotated(snapshot: &Snapshot, object: &ObjectRef, code: Code) -> bool {
-    // As with `--accept`, missing data cannot be accepted.
-    let Some(namespace) = object.namespace.as_deref().filter(|_| code != Code::NotAssessed) else {
-        return false;
-    };
-    let of_namespace = snapshot.namespaces.find("", namespace).map(|it| &it.metadata);
-    let holders = of_namespace.into_iter().chain(metadata(snapshot, namespace, object));
-    holders
-        .filter_map(|metadata| metadata.annotations.text(ACCEPT))
-        .flat_map(|codes| codes.split(','))
-        .any(|accepted| accepted.trim() == code.as_str())
+/// Returns the entries of `--accept`, followed by those that the cluster's annotations stand for.
+pub fn with_annotations(flags: &[Accepted], snapshot: &Snapshot) -> Vec<Accepted> {
+    let mut all = flags.to_vec();
+    for namespace in snapshot.namespaces.seen() {
+        let target = Target::Namespace(namespace.metadata.name.clone());
+        all.extend(
+            codes(&namespace.metadata).map(|code| Accepted { code, target: target.clone() }),
+        );
+    }
+    let holders = annotated("Deployment", snapshot.deployments.seen())
+        .chain(annotated("StatefulSet", snapshot.stateful_sets.seen()))
+        .chain(annotated("DaemonSet", snapshot.daemon_sets.seen()))
+        .chain(annotated("ReplicaSet", snapshot.replica_sets.seen()))
+        .chain(annotated("ReplicationController", snapshot.replication_controllers.seen()))
+        .chain(annotated("Job", snapshot.jobs.seen()))
+        .chain(annotated("PodDisruptionBudget", snapshot.budgets.seen()))
+        .chain(annotated("Pod", snapshot.pods.seen()));
+    for (kind, metadata) in holders {
+        let own = object(kind, &metadata.namespace, &metadata.name);
+        for covered in belongings(snapshot, kind, metadata).into_iter().chain([own]) {
+            let target = Target::Object(covered);
+            all.extend(codes(metadata).map(|code| Accepted { code, target: target.clone() }));
+        }
+    }
+    all
 }
 
-fn metadata<'a>(snapshot: &'a Snapshot, namespace: &str, object: &ObjectRef) -> Option<&'a Meta> {
-    let name = object.name.as_str();
-    Some(match object.kind.as_str() {
-        "Deployment" => &snapshot.deployments.find(namespace, name)?.metadata,
-        "StatefulSet" => &snapshot.stateful_sets.find(namespace, name)?.metadata,
-        "DaemonSet" => &snapshot.daemon_sets.find(namespace, name)?.metadata,
-        "ReplicaSet" => &snapshot.replica_sets.find(namespace, name)?.metadata,
-        "ReplicationController" => {
-            &snapshot.replication_controllers.find(namespace, name)?.metadata
-        }
-        "Job" => &snapshot.jobs.find(namespace, name)?.metadata,
-        "Pod" => &snapshot.pods.find(namespace, name)?.metadata,
-        "PodDisruptionBudget" => &snapshot.budgets.find(namespace, name)?.metadata,
-        _ => return None,
-    })
+fn annotated<'a, T: Object + 'a>(
+    kind: &'static str,
+    objects: impl IntoIterator<Item = &'a T>,
+) -> impl Iterator<Item = (&'static str, &'a Meta)> {
+    let all = objects.into_iter().map(move |object| (kind, object.meta()));
+    all.filter(|(_, metadata)| metadata.annotations.contains_key(ACCEPT))
+}
+
+/// Returns the codes in an object's annotation. An unknown code accepts nothing, and as with
+/// `--accept`, missing data cannot be accepted.
+fn codes(metadata: &Meta) -> impl Iterator<Item = Code> {
+    let words = metadata.annotations.text(ACCEPT).into_iter().flat_map(|text| text.split(','));
+    words.filter_map(|word| word.trim().parse().ok()).filter(|code| *code != Code::NotAssessed)
+}
+
+/// Returns a workload's pods, and the Services and PDBs that select no other pods. Some findings
+/// about a workload name one of those instead.
+fn belongings(snapshot: &Snapshot, kind: &str, workload: &Meta) -> Vec<ObjectRef> {
+    if matches!(kind, "Pod" | "PodDisruptionBudget") {
+        return Vec::new();
+    }
+    let namespace = workload.namespace.as_str();
+    let (own, others): (Vec<&Pod>, Vec<&Pod>) = snapshot.pods.seen_in(namespace).partition(|pod| {
+        workloads::key(snapshot, pod)
+            .is_some_and(|key| key.kind == kind && key.name == workload.name)
+    });
+    let only_own =
+        |selects: &dyn Fn(&&Pod) -> bool| own.iter().any(selects) && !others.iter().any(selects);
+    let services = snapshot.services.seen_in(namespace).iter().filter(|service| {
+        let selector = &service.spec.selector;
+        !selector.is_empty()
+            && only_own(&|pod| selectors::contains_labels(selector, &pod.metadata.labels))
+    });
+    let budgets = snapshot.budgets.seen_in(namespace).iter().filter(|budget| {
+        let selector = budget.spec.selector.as_ref();
+        selector.is_some_and(|it| only_own(&|pod| selectors::matches(it, &pod.metadata.labels)))
+    });
+    let pods = own.iter().map(|pod| object("Pod", namespace, &pod.metadata.name));
+    pods.chain(services.map(|it| object("Service", namespace, &it.metadata.name)))
+        .chain(budgets.map(|it| object("PodDisruptionBudget", namespace, &it.metadata.name)))
+        .collect()
 }

@@ -32,6 +32,15 @@ pub struct Request {
     pub all: bool,
     /// The namespace that the user specified.
     pub namespace: Option<String>,
+    /// The one namespace to which `all` is limited.
+    pub only: Option<String>,
+}
+
+impl Request {
+    /// Returns whether `only` leaves the namespace in the result.
+    pub fn shows(&self, namespace: &str) -> bool {
+        self.only.as_deref().is_none_or(|only| only == namespace)
+    }
 }
 
 /// Returns a gap if no install was found and Deployments could not be listed, because GPUStack may
@@ -169,11 +178,12 @@ pub fn conclude(
 pub fn view<T>(
     header: Header,
     rows: T,
-    findings: Vec<Finding>,
+    mut findings: Vec<Finding>,
     gaps: &BTreeSet<Gap>,
     about: &ObjectRef,
     request: &Request,
 ) -> View<T> {
+    findings.retain(|it| it.object.namespace.as_deref().is_none_or(|it| request.shows(it)));
     let (findings, not_assessed, provided) = conclude(findings, gaps, about, request);
     let (header, verdict) = (Header { provided, ..header }, Verdict::of(&findings));
     View { header, verdict, findings, rows, not_assessed }

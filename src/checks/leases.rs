@@ -49,7 +49,8 @@ fn judge(
     request: &Request,
     every: bool,
 ) -> LeaseStatus {
-    let facts = Facts::new(snapshot, install, &request.kubectl, false);
+    let facts =
+        Facts::new(snapshot, install, &request.kubectl, false).within(request.only.as_deref());
     let about = object("Namespace", "", install.map_or("default", |install| install.namespace));
     let mut found = standing::findings(Topic::Leases, &facts);
     if request.all {
@@ -73,8 +74,10 @@ fn judge(
     }
     let known: BTreeSet<(String, String)> =
         rows.iter().map(|row| (row.namespace.clone(), row.name.clone())).collect();
-    let wanted =
-        |namespace: &str| request.all || install.is_some_and(|install| install.lies_in(namespace));
+    let wanted = |namespace: &str| {
+        request.all && request.shows(namespace)
+            || install.is_some_and(|install| install.lies_in(namespace))
+    };
     rows.extend(
         snapshot
             .leases
@@ -263,7 +266,8 @@ fn no_successor(facts: &Facts<'_>, pod: &Pod, holder: &Holder<'_>) -> Option<Opt
 
 fn gaps(facts: &Facts<'_>, install: Option<&Install<'_>>, all: bool, every: bool) -> BTreeSet<Gap> {
     let snapshot = facts.snapshot;
-    let mut gaps = BTreeSet::from_iter(no_install(snapshot, install));
+    let mut gaps =
+        BTreeSet::from_iter(no_install(snapshot, install).filter(|_| facts.only.is_none()));
     if let Err(missing) = snapshot.nodes.all() {
         gaps.insert(
             Gap::unread(
@@ -295,7 +299,10 @@ fn gaps(facts: &Facts<'_>, install: Option<&Install<'_>>, all: bool, every: bool
             "the files do not say when they were captured",
         ));
     }
-    if all && let Err(missing) = snapshot.leases.all() {
+    if let Some(namespace) = &facts.only {
+        let unread = snapshot.leases.in_namespace(namespace).err();
+        gaps.extend(unread.map(|missing| Gap::unread("who leads", &missing).decisive()));
+    } else if all && let Err(missing) = snapshot.leases.all() {
         let gap = Gap::unread("the leases of all namespaces", &missing);
         let decides = every || missing.reason != Reason::NotWhole;
         gaps.insert(if decides { gap.decisive() } else { gap });

@@ -5,7 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::cluster::objects::PodDisruptionBudget;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::budgets::{BudgetRow, BudgetStatus, Budgets, ComponentBudgets, PodBudgets};
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, Verdict};
 use crate::document::gap::Gap;
+use crate::document::provided::Provided;
 use crate::gpustack::install::Install;
 use crate::kubernetes::allowance::{Ever, Review};
 use crate::kubernetes::selectors;
@@ -22,7 +25,8 @@ pub fn assess(
     install: Option<&Install<'_>>,
     request: &Request,
 ) -> BudgetStatus {
-    let facts = Facts::new(snapshot, install, &request.kubectl, request.all);
+    let facts = Facts::new(snapshot, install, &request.kubectl, request.all)
+        .within(request.only.as_deref());
     let budgets = facts.budgets();
     let reviews = &budgets.reviews;
     let mut gaps: BTreeSet<Gap> = budgets
@@ -30,7 +34,7 @@ pub fn assess(
         .iter()
         .map(|missing| Gap::unread("which PDBs there are, and what they count", missing).decisive())
         .collect();
-    gaps.extend(no_install(snapshot, install));
+    gaps.extend(no_install(snapshot, install).filter(|_| request.only.is_none()));
     for review in reviews {
         if let Ever::Unknown(missing) = &review.ever {
             let meta = &review.budget.metadata;
@@ -112,6 +116,41 @@ fn selects_template(budget: &PodDisruptionBudget, workload: &Workload<'_>) -> bo
         && selector
             .zip(workload.template)
             .is_some_and(|(selector, (labels, _))| selectors::matches(selector, labels))
+}
+
+/// Reduces the result to the PDBs with this name, the workloads that they guard, and the findings
+/// about those.
+pub fn keep_named(document: &mut BudgetStatus, name: &str) {
+    let rows = &mut document.rows;
+    rows.budgets.retain(|budget| budget.name == name);
+    rows.components.retain(|component| component.budgets.iter().any(|budget| budget == name));
+    rows.pods.retain(|pod| pod.budgets.iter().any(|budget| budget == name));
+    rows.elsewhere = 0;
+    document.findings.retain(|finding| is_about(finding, rows));
+    document.verdict = Verdict::of(&document.findings);
+    document.header.provided = document
+        .header
+        .provided
+        .take()
+        .and_then(|provided| Provided::new(provided.what, &document.findings));
+}
+
+fn is_about(finding: &Finding, rows: &Budgets) -> bool {
+    let object = &finding.object;
+    let is = |namespace: &String, name: &String| {
+        object.namespace.as_ref() == Some(namespace) && object.name == *name
+    };
+    match finding.code {
+        Code::NotAssessed => true,
+        // An overlap is reported once, for one of the PDBs that share a pod.
+        Code::PdbOverlap => {
+            rows.pods.iter().any(|pod| pod.budgets.iter().any(|it| is(&pod.namespace, it)))
+        }
+        _ if object.kind == "PodDisruptionBudget" => {
+            rows.budgets.iter().any(|it| is(&it.namespace, &it.name))
+        }
+        _ => rows.components.iter().any(|it| it.kind == object.kind && is(&it.namespace, &it.name)),
+    }
 }
 
 fn row(review: &Review<'_>) -> BudgetRow {

@@ -24,7 +24,8 @@ use super::{count, object};
 
 /// Reports where the replicas run, and the effect of losing each node or zone.
 pub fn assess(snapshot: &Snapshot, install: Option<&Install<'_>>, request: &Request) -> Placement {
-    let facts = Facts::new(snapshot, install, &request.kubectl, request.all);
+    let facts = Facts::new(snapshot, install, &request.kubectl, request.all)
+        .within(request.only.as_deref());
     let about = install.map_or_else(
         || object("Namespace", "", "default"),
         |install| object("Namespace", "", install.namespace),
@@ -40,7 +41,7 @@ pub fn assess(snapshot: &Snapshot, install: Option<&Install<'_>>, request: &Requ
         header,
         rows,
         standing::findings(Topic::Placement, &facts),
-        &gaps(&facts, request.all),
+        &gaps(&facts, request.all && request.only.is_none()),
         &about,
         request,
     )
@@ -281,6 +282,15 @@ fn gaps(facts: &Facts<'_>, all: bool) -> BTreeSet<Gap> {
         {
             gaps.insert(Gap::unread("who answers what the API server calls", missing).decisive());
         }
+    }
+    if let Some(namespace) = &facts.only {
+        let unread = [
+            snapshot.pods.in_namespace(namespace).err(),
+            snapshot.deployments.in_namespace(namespace).err(),
+            snapshot.stateful_sets.in_namespace(namespace).err(),
+            snapshot.daemon_sets.in_namespace(namespace).err(),
+        ];
+        gaps.extend(unread.iter().flatten().map(|it| Gap::unread("some workloads", it).decisive()));
     }
     if all {
         for missing in [

@@ -37,7 +37,7 @@ const OF_COMMANDS: [(&str, [&str; 2]); 20] = [
     ("verify", ["", "-A"]),
     ("placement", ["", "-A -o wide"]),
     ("stuck", ["", "-o json"]),
-    ("pdb", ["-A", "-A -o wide"]),
+    ("pdb", ["-A", "web -n shop"]),
     ("leases", ["", "-w"]),
     ("control-plane", ["", "cp-1 cp-2"]),
     ("gpu", ["", "-o wide"]),

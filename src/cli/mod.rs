@@ -8,6 +8,7 @@ pub mod complete;
 pub mod completion;
 pub mod help;
 pub mod preferences;
+mod usage_errors;
 
 use std::process::ExitCode;
 

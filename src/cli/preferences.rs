@@ -6,7 +6,7 @@ use std::ffi::OsString;
 use clap::parser::ValueSource;
 use clap::{ArgMatches, Command, FromArgMatches};
 
-use crate::cli::{Cli, help};
+use crate::cli::{Cli, help, usage_errors};
 use crate::cluster::connect::{ConnectError, Environment, Preferences};
 
 /// Parses the process arguments. Exits after printing help or a usage error.
@@ -32,11 +32,7 @@ pub fn command_line() -> Cli {
         })
         .and_then(|matches| Cli::from_arg_matches(&matches))
         .unwrap_or_else(|mut error| {
-            // clap builds the usage line from the given arguments, which yields an invalid
-            // combination when a flag is mistyped.
-            if error.kind() == clap::error::ErrorKind::UnknownArgument {
-                error.remove(clap::error::ContextKind::Usage);
-            }
+            usage_errors::correct(&mut error, &words);
             error.exit()
         })
 }

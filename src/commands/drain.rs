@@ -6,6 +6,7 @@ use std::time::{Duration, Instant};
 use clap::Args;
 use tokio::process::Child;
 
+use crate::checks::acceptance;
 use crate::checks::drain::preflight::{self, Request};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::live::Reader;
@@ -30,6 +31,7 @@ use crate::inference;
 use crate::kubernetes::drain::DrainFlags;
 use crate::text::shell::shown;
 
+use crate::commands::common::rights;
 use crate::commands::execution::asking::{can_ask, confirmed, lost, show, unchanged_until_agreed};
 use crate::commands::execution::child::{Kubectl, look_for_kubectl};
 use crate::commands::execution::restore::{Afterwards, Changes};
@@ -47,7 +49,7 @@ use crate::commands::execution::{patience, printable, reported, say};
 )]
 pub struct DrainArgs {
     /// Nodes to drain
-    #[arg(value_name = "NODE", required_unless_present = "selector", conflicts_with = "selector")]
+    #[arg(value_name = "NODE", required_unless_present_any = ["selector", "explain_rbac"], conflicts_with = "selector")]
     pub nodes: Vec<String>,
 
     /// Drain the nodes with these labels
@@ -80,6 +82,10 @@ pub struct DrainArgs {
     #[command(flatten)]
     pub downtime: DowntimeFlags,
 
+    /// Print the RBAC role that this command needs, and exit
+    #[arg(long, help_heading = "Source")]
+    pub explain_rbac: bool,
+
     /// How the answer is printed.
     #[command(flatten)]
     pub output: OutputFlags,
@@ -101,6 +107,9 @@ const LOST: u32 = 10;
 /// Fails on invalid arguments, an unreadable cluster, or a missing kubectl.
 pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     let flags = args.drain.flags()?;
+    if args.explain_rbac {
+        return rights::print_for_drain("drain", &flags, args.restore, connection);
+    }
     if args.drain.dry_run.is_none() {
         printable(&args.output)?;
         look_for_kubectl()?;
@@ -264,7 +273,7 @@ impl Now {
             one_by_one: false,
             later: Vec::new(),
             by: DrainedBy::KUBECTL,
-            accept: args.accept.clone(),
+            accept: acceptance::with_annotations(&args.accept, &snapshot),
             max_downtime: args.downtime.max_downtime,
             kubectl: kubectl::Kubectl::new(connection.repeat()),
             release: None,

@@ -171,7 +171,9 @@ impl Question for DrainPlanArgs {
 
     fn is_blocked(document: &Planned) -> bool {
         match document {
-            Planned::Plan(plan) => !plan.blocked.is_empty(),
+            Planned::Plan(plan) => {
+                !plan.blocked.is_empty() || plan.steps.iter().any(|step| step.may_block)
+            }
             Planned::Run(run) => run.drain.outcome.is_blocked(),
         }
     }

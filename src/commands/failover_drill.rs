@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 
+use crate::checks::acceptance;
 use crate::checks::drain::preflight::Request;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
@@ -16,6 +17,7 @@ use crate::cluster::signals::Signal;
 use crate::cluster::snapshot::{Scope, Snapshot, Source};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::OutputFlags;
+use crate::commands::common::rights;
 use crate::commands::reading;
 use crate::document::drained_by::DrainedBy;
 use crate::document::drill_report::{DrillOutcome, DrillReport, ProbeResult};
@@ -51,6 +53,10 @@ pub struct DrillArgs {
     #[arg(long, default_value = "30s", value_parser = patience, value_name = "DURATION")]
     pub max_gap: Duration,
 
+    /// Print the RBAC role that this command needs, and exit
+    #[arg(long, help_heading = "Source")]
+    pub explain_rbac: bool,
+
     /// How the answer is printed.
     #[command(flatten)]
     pub output: OutputFlags,
@@ -76,6 +82,14 @@ const LONGEST: Duration = Duration::from_secs(600);
 /// # Errors
 /// Fails if the cluster cannot be read, the lease does not exist, or kubectl is missing.
 pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
+    if args.explain_rbac {
+        return rights::print_for_drain(
+            "failover-drill",
+            &DrainFlags::default(),
+            false,
+            connection,
+        );
+    }
     printable(&args.output)?;
     look_for_kubectl()?;
     unchanged_until_agreed();
@@ -109,7 +123,7 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
         one_by_one: false,
         later: Vec::new(),
         by: DrainedBy::KUBECTL,
-        accept: Vec::new(),
+        accept: acceptance::with_annotations(&[], &snapshot),
         max_downtime: None,
         kubectl: kubectl::Kubectl::new(connection.repeat()),
         release: None,

@@ -32,7 +32,7 @@ pub struct LeasesArgs {
 impl LeasesArgs {
     fn wanted(&self) -> Wanted {
         Wanted {
-            cluster: &[Kind::Node],
+            cluster: &[Kind::Node, Kind::Namespace],
             namespaced: &[Kind::Pod, Kind::ReplicaSet, Kind::Lease],
             ports: false,
             all: self.all,
@@ -45,6 +45,8 @@ impl Question for LeasesArgs {
     type Document = LeaseStatus;
 
     const NAME: &'static str = "leases";
+
+    const FALLS_BACK: bool = true;
 
     fn given(&self) -> Given<'_> {
         self.view.given()

@@ -3,7 +3,7 @@
 use clap::Args;
 
 use crate::checks::assessed::Request;
-use crate::checks::pdb;
+use crate::checks::{listed, pdb};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
@@ -21,6 +21,10 @@ use crate::commands::reading::views::{self, Wanted};
 /// Arguments of `pdb`.
 #[derive(Args, Clone, Debug)]
 pub struct PdbArgs {
+    /// Show only this PDB, in any namespace or that of -n
+    #[arg(value_name = "NAME")]
+    pub name: Option<String>,
+
     /// Show all PDBs, not only GPUStack's
     #[arg(short = 'A', long, visible_alias = "all-namespaces")]
     pub all: bool,
@@ -34,7 +38,7 @@ impl PdbArgs {
     fn wanted(&self) -> Wanted {
         Wanted {
             // Nodes determine how many replicas fit.
-            cluster: &[Kind::CustomResourceDefinition, Kind::Node],
+            cluster: &[Kind::CustomResourceDefinition, Kind::Node, Kind::Namespace],
             namespaced: &[
                 Kind::Pod,
                 Kind::ReplicaSet,
@@ -46,7 +50,7 @@ impl PdbArgs {
                 Kind::HorizontalPodAutoscaler,
             ],
             ports: false,
-            all: self.all,
+            all: !self.needs_install(),
             cluster_too: false,
         }
     }
@@ -57,6 +61,8 @@ impl Question for PdbArgs {
 
     const NAME: &'static str = "pdb";
 
+    const FALLS_BACK: bool = true;
+
     fn given(&self) -> Given<'_> {
         self.view.given()
     }
@@ -66,11 +72,11 @@ impl Question for PdbArgs {
     }
 
     fn words(&self) -> Vec<String> {
-        self.all.then(|| "-A".to_owned()).into_iter().collect()
+        self.name.iter().cloned().chain(self.all.then(|| "-A".to_owned())).collect()
     }
 
     fn needs_install(&self) -> bool {
-        !self.all
+        !self.all && self.name.is_none()
     }
 
     async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
@@ -83,11 +89,29 @@ impl Question for PdbArgs {
         found: &Found<'_>,
         request: &Request,
     ) -> Result<(BudgetStatus, Verdict), Failure> {
+        let only = request.namespace.clone().filter(|_| self.name.is_some() && !self.all);
+        let request = &Request { only: only.or_else(|| request.only.clone()), ..request.clone() };
         let mut document = pdb::assess(snapshot, found.one(), request);
         advice::tried(&mut document.findings, snapshot, found.one(), |changed, install| {
             pdb::assess(changed, install, request).findings
         });
+        if let Some(name) = &self.name {
+            let others = Vec::from_iter(document.budgets.iter().map(|it| it.name.clone()));
+            pdb::keep_named(&mut document, name);
+            if document.budgets.is_empty() && document.verdict != Verdict::Unknown {
+                return Err(not_found(name, request.only.as_deref(), &others));
+            }
+        }
         let verdict = document.verdict;
         Ok((document, verdict))
     }
+}
+
+fn not_found(name: &str, namespace: Option<&str>, others: &[String]) -> Failure {
+    let place = namespace.map(|it| format!(" in namespace {it}")).unwrap_or_default();
+    let hint = match others {
+        [] => "`kubectl gpustack-ha pdb -A` lists all".to_owned(),
+        _ => format!("there are: {}", listed(others)),
+    };
+    Failure::usage(format!("there is no PDB {name}{place}"), Some(hint))
 }

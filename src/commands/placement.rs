@@ -41,30 +41,17 @@ impl PlacementArgs {
                 Kind::ApiService,
                 Kind::CustomResourceDefinition,
             ],
-            namespaced: if self.all {
-                &[
-                    Kind::Pod,
-                    Kind::ReplicaSet,
-                    Kind::ReplicationController,
-                    Kind::StatefulSet,
-                    Kind::Job,
-                    Kind::DaemonSet,
-                    Kind::PodDisruptionBudget,
-                    Kind::Lease,
-                    Kind::Service,
-                ]
-            } else {
-                &[
-                    Kind::Pod,
-                    Kind::ReplicaSet,
-                    // The GPUStack server is a StatefulSet.
-                    Kind::StatefulSet,
-                    Kind::DaemonSet,
-                    Kind::PodDisruptionBudget,
-                    Kind::Lease,
-                    Kind::Service,
-                ]
-            },
+            namespaced: &[
+                Kind::Pod,
+                Kind::ReplicaSet,
+                Kind::ReplicationController,
+                Kind::StatefulSet,
+                Kind::Job,
+                Kind::DaemonSet,
+                Kind::PodDisruptionBudget,
+                Kind::Lease,
+                Kind::Service,
+            ],
             ports: true,
             all: self.all,
             cluster_too: false,
@@ -76,6 +63,8 @@ impl Question for PlacementArgs {
     type Document = Placement;
 
     const NAME: &'static str = "placement";
+
+    const FALLS_BACK: bool = true;
 
     fn given(&self) -> Given<'_> {
         self.view.given()

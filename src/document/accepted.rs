@@ -3,34 +3,55 @@
 use std::fmt;
 
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, Severity};
+use crate::document::finding::{Finding, ObjectRef, Severity};
 
 /// A finding that the caller accepts: shown, and out of the verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Accepted {
     pub code: Code,
-    /// `[namespace/]name` of the object; `None` accepts the code for all.
-    pub name: Option<String>,
+    pub target: Target,
+}
+
+/// The objects for which a code is accepted.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Target {
+    All,
+    /// The objects of any kind with this `[namespace/]name`, as `--accept` takes it.
+    Name(String),
+    /// All objects in a namespace that has the annotation.
+    Namespace(String),
+    /// An object that an annotation covers.
+    Object(ObjectRef),
 }
 
 impl Accepted {
-    /// Whether it takes the finding out of the verdict.
+    /// Returns whether it takes the finding out of the verdict.
     pub fn covers(&self, finding: &Finding) -> bool {
         let object = &finding.object;
+        let is_in = |namespace: &str| object.namespace.as_deref() == Some(namespace);
         finding.code == self.code
-            && self.name.as_ref().is_none_or(|name| match name.split_once('/') {
-                Some((namespace, name)) => {
-                    object.namespace.as_deref() == Some(namespace) && object.name == name
-                }
-                None => object.name == *name,
-            })
+            && match &self.target {
+                Target::All => true,
+                Target::Name(name) => match name.split_once('/') {
+                    Some((namespace, name)) => is_in(namespace) && object.name == name,
+                    None => object.name == *name,
+                },
+                Target::Namespace(namespace) => is_in(namespace),
+                Target::Object(covered) => covered == object,
+            }
     }
 }
 
 impl fmt::Display for Accepted {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(self.code.as_str())?;
-        self.name.iter().try_for_each(|name| write!(formatter, "={name}"))
+        match &self.target {
+            Target::All => Ok(()),
+            Target::Name(name) | Target::Object(ObjectRef { name, .. }) => {
+                write!(formatter, "={name}")
+            }
+            Target::Namespace(namespace) => write!(formatter, " in {namespace}"),
+        }
     }
 }
 

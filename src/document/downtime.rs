@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use serde::{Serialize, Serializer};
 
 use crate::document::drained_by::{DrainedBy, THE_NODE};
+use crate::document::finding::ObjectRef;
 use crate::document::harm::{Harm, HarmClass};
 use crate::document::preflight::{Span, WorkloadLoss, name_with_role};
 use crate::document::seconds::Seconds;
@@ -98,6 +99,13 @@ impl Downtime {
             _ => HarmClass::Outage,
         };
         Self { length, what, name, fate, until, harm: Harm { class, downtime: None } }
+    }
+
+    /// Returns whether it is the outage of this workload.
+    pub fn is_of(&self, workload: &ObjectRef) -> bool {
+        let ObjectRef { kind, namespace, name } = workload;
+        let namespace = namespace.as_deref().unwrap_or_default();
+        self.what == format!("{} {name} ({namespace})", kind.to_lowercase())
     }
 
     /// Returns the sort key for its harm. The greater key is the worse.
@@ -261,11 +269,12 @@ pub fn clauses<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<String> {
     clauses
 }
 
-/// Returns the duration in words, if it is known and the same for the whole group.
+/// Returns the duration in words, if it is known and about the same for the whole group.
 fn common_duration(group: &[&Downtime]) -> Option<String> {
-    let mut durations = group.iter().map(|down| down.harm.downtime.map(Seconds::about));
-    let first = durations.next()??;
-    durations.all(|other| other.as_ref() == Some(&first)).then_some(first)
+    let all: Vec<Seconds> = group.iter().map(|down| down.harm.downtime).collect::<Option<_>>()?;
+    let (shortest, longest) = (all.iter().min()?, all.iter().max()?);
+    let is_similar = longest.most - shortest.most <= (longest.most / 5).max(5);
+    all.iter().copied().reduce(Seconds::or).filter(|_| is_similar).map(Seconds::about)
 }
 
 /// Returns each name once; in full where two have the same name.

@@ -11,6 +11,7 @@ use crate::document::header::Header;
 use crate::document::plan::Way;
 use crate::document::preflight::Span;
 use crate::document::run::OtherDrainer;
+use crate::document::seconds::Seconds;
 
 /// The order in which to drain nodes, and which of them to drain together.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -28,6 +29,9 @@ pub struct DrainPlan {
     pub kubectl: Vec<String>,
     /// The steps, in order.
     pub steps: Vec<PlanStep>,
+    /// The time that all steps take; absent if a step has no estimate.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub estimate: Option<TimeEstimate>,
     /// Nodes that cannot be drained in any order.
     pub blocked: Vec<BlockedNode>,
     /// Groups of nodes that do more harm when drained together than one after another.
@@ -59,6 +63,14 @@ pub struct PlanStep {
     pub nodes: Vec<String>,
     /// Verdict for this drain, starting from the state that the previous step leaves.
     pub verdict: Verdict,
+    /// Whether the verdict excludes findings that the user accepted.
+    pub accepted: bool,
+    /// Whether the drain may hang, fail or be refused.
+    #[serde(skip)]
+    pub may_block: bool,
+    /// The time that the step takes; absent if no evicted pod shows how long it took to start.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub estimate: Option<TimeEstimate>,
     /// Number of evicted pods.
     pub evictions: usize,
     /// Number of evicted pods that had not already terminated. Only these move.
@@ -101,6 +113,17 @@ pub struct PlanStep {
 /// Whether there is nothing to tell.
 fn is_none(count: &usize) -> bool {
     *count == 0
+}
+
+/// The time from the first eviction until all replacements are Ready, without the work on the nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct TimeEstimate {
+    /// The estimated time.
+    pub seconds: Seconds,
+    /// Number of evicted pods whose start time is unknown, and so is not included.
+    pub unknown_pods: usize,
 }
 
 /// A workload that must recover before the next step.

@@ -29,9 +29,8 @@ pub fn remarks(doc: &DrainPreflight) -> Vec<String> {
         format!("{job} {names} {} interrupted", words::agreeing(jobs.len(), "is", "are"))
     });
     let costs = |finding: &&Finding| match (finding.code, finding.object.kind.as_str()) {
-        (Code::JobInterrupted | Code::LocalData, _)
-        | (Code::ReplicaNeverReady, "Pod")
-        | (_, "Job") => finding.counts(),
+        (Code::ReplicaNeverReady, "Pod") => finding.counts() && !is_told_as_outage(doc, finding),
+        (Code::JobInterrupted | Code::LocalData, _) | (_, "Job") => finding.counts(),
         _ => false,
     };
     let others = doc.findings.iter().filter(costs).map(|finding| finding.message.clone());
@@ -175,4 +174,21 @@ pub struct Way {
     pub verdict: Verdict,
     /// Whether it ends so wherever the scheduler puts new pods.
     pub certainty: Certainty,
+}
+
+/// Returns whether the outage of a pod's workload already says what its replacement waits for.
+fn is_told_as_outage(doc: &DrainPreflight, finding: &Finding) -> bool {
+    let pod = &finding.object;
+    let row = doc
+        .evictions
+        .iter()
+        .find(|row| row.pod == pod.name && pod.namespace.as_ref() == Some(&row.namespace));
+    let Some((row, owner)) = row.and_then(|row| Some((row, row.owner.as_ref()?))) else {
+        return false;
+    };
+    doc.losses.iter().any(|loss| {
+        (&loss.namespace, &loss.name) == (&row.namespace, &owner.name)
+            && loss.is_down()
+            && loss.after.least > 0
+    })
 }

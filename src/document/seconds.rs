@@ -57,6 +57,7 @@ impl Seconds {
     pub fn short(self) -> String {
         match self.middle() {
             Some(middle) => format!("~{}", Rounded::new(middle).short()),
+            None if self.least == 0 => format!("up to {}", Rounded::new(self.most).short()),
             None => {
                 format!("{}-{}", Rounded::new(self.least).short(), Rounded::new(self.most).short())
             }
@@ -143,7 +144,7 @@ mod tests {
             (29, 54, "about 40 s", "~40s"),
             (525, 798, "about 11 min", "~11m"),
             (20, 180, "20 s to 3 min", "20s-3m"),
-            (0, 60, "up to 60 s", "0s-60s"),
+            (0, 60, "up to 60 s", "up to 60s"),
             (14_000, 15_000, "about 4 h", "~4h"),
         ] {
             let range = Seconds::new(least, most);

@@ -17,6 +17,7 @@ use crate::checks::assessed::header;
 use crate::checks::object;
 use crate::cluster::objects::{Lease, Pod};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::accepted::accepted;
 use crate::document::codes::Code;
 use crate::document::downtime::Downtime;
 use crate::document::drain_plan::{
@@ -35,6 +36,7 @@ use crate::remediation::step::StepAdvice;
 use crate::simulation::before::Before;
 use crate::simulation::successor;
 
+use super::window;
 use crate::checks::drain::ending::CAUSES;
 use crate::checks::drain::in_turn;
 use crate::checks::drain::preflight::{Request, Wanted};
@@ -128,6 +130,7 @@ pub fn assess(
             .into_iter()
             .map(|(node, document)| blocked_node(node, &document))
             .collect(),
+        estimate: window::total(steps.iter().map(|step| step.estimate)),
         steps,
         findings: tally.take_findings(),
         not_assessed: tally.not_assessed(),
@@ -217,6 +220,9 @@ impl Planner<'_> {
         PlanStep {
             number,
             verdict: document.verdict,
+            accepted: accepted(&document.findings).next().is_some(),
+            may_block: document.drain.outcome.is_blocked(),
+            estimate: window::step(document, self.sequence.current().snapshot()),
             evictions: document.leaving().count(),
             moves: document.leaving().filter(|row| !ended(row)).count(),
             pending_pods: document.after.pending_pods,

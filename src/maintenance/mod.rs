@@ -11,3 +11,4 @@ pub mod drainer_run;
 pub mod each;
 pub mod each_failure;
 pub mod stuck;
+mod window;

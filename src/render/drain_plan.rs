@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::document::codes::Code;
+use crate::document::downtime;
 use crate::document::drain_plan::{Baseline, BlockedNode, DrainPlan, PlanStep};
 use crate::document::finding::{Finding, Helps, ObjectRef, Remedy, Verdict};
 use crate::document::plan::Way;
@@ -10,10 +11,11 @@ use crate::document::run::OtherDrainer;
 use crate::document::words::{
     NAMED, agreeing, counted, counts, sentence, sentences, some_in_words, some_of,
 };
+use crate::render::accepted::word;
 use crate::render::page::{self, Block, Headline, Page, Prose, RESULT, Report, TO_DO};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
-use crate::render::ways;
+use crate::render::{each, ways};
 
 /// Maximum number of "Not together" node groups shown without `-o wide`.
 const APART: usize = 5;
@@ -25,7 +27,7 @@ impl Report for DrainPlan {
         let said = headline.text.clone();
         page.picture = wide.then(|| super::pictures::steps::picture(self)).flatten();
         page.section("", [headline.into()]);
-        page.section("Steps", [steps(self).into()]);
+        page.section("Steps", [steps(self, wide).into()]);
         let tasks = self.steps.iter().flat_map(|step| {
             let notes: String = notes(self, step, step.wait_for.len())
                 .iter()
@@ -236,25 +238,66 @@ fn headline(doc: &DrainPlan) -> Headline {
         verdict: doc.verdict,
         accepted: crate::document::accepted::accepted(&doc.findings).next().is_some(),
         text: sentences(&said),
-        notes: std::iter::once(Prose::labelled(TO_DO, sentence(&todo)))
+        notes: other_outages(doc)
+            .into_iter()
+            .chain([Prose::labelled(TO_DO, sentence(&todo))])
             .chain(result.map(|result| Prose::labelled(RESULT, result)))
+            .chain(window(doc))
             .chain(page::origin(&doc.header, false).map(Prose::text))
             .chain(OtherDrainer::notes(&doc.other_drainers))
             .collect(),
     }
 }
 
-fn steps(doc: &DrainPlan) -> Table {
-    let mut table = Table::new(&["STEP", "NODES", "VERDICT", "EVICTED", "PENDING", "LEADERS"], 5);
+/// Says how long the plan takes.
+fn window(doc: &DrainPlan) -> Option<Prose> {
+    let estimate = doc.estimate.filter(|estimate| estimate.seconds.most > 0)?;
+    let unknown = match estimate.unknown_pods {
+        0 => String::new(),
+        pods => {
+            format!(" The start time of {} is unknown, and may add to that.", counted(pods, "pod"))
+        }
+    };
+    let text = format!("{}, plus your work on the nodes.{unknown}", estimate.seconds.about());
+    Some(Prose::labelled("Time", text))
+}
+
+fn time(step: &PlanStep) -> String {
+    let estimate = step.estimate.filter(|estimate| estimate.seconds.most > 0);
+    estimate.map_or_else(|| "-".to_owned(), |estimate| estimate.seconds.short())
+}
+
+/// Names the worst outage that the headline leaves out, and counts the rest.
+fn other_outages(doc: &DrainPlan) -> Option<Prose> {
+    let first = Finding::deciding(&doc.findings).filter(|_| doc.blocked.is_empty());
+    let told = first.filter(|finding| finding.code != Code::LocalData).map(|it| &it.object);
+    let known = doc.steps.iter().filter(|step| step.verdict != Verdict::Unknown);
+    let untold =
+        known.flat_map(|step| &step.down).filter(|down| told.is_none_or(|it| !down.is_of(it)));
+    let clauses = downtime::worst_and_count(untold);
+    (!clauses.is_empty()).then(|| Prose::labelled("Also", sentences(&clauses)))
+}
+
+fn steps(doc: &DrainPlan, wide: bool) -> Table {
+    let mut table = Table::new(
+        &["STEP", "NODES", "VERDICT", "EVICTED", "PENDING", "LEADERS", "TIME", "DOWN"],
+        5,
+    );
     for step in &doc.steps {
         table.push(
             vec![
                 Cell::new(step.number.to_string()),
                 Cell::new(step.nodes.join(" ")),
-                Cell::new(step.verdict.as_str()).tinted(Some(Tint::of(step.verdict, false))),
+                Cell::new(word(step.verdict, step.accepted))
+                    .tinted(Some(Tint::of(step.verdict, step.accepted))),
                 Cell::new(step.evictions.to_string()),
                 Cell::new(step.pending_pods.to_string()),
                 Cell::new(step.leaders.len().to_string()),
+                Cell::new(time(step)),
+                Cell::new(match each::down(&step.down, wide) {
+                    none if none.is_empty() || step.verdict == Verdict::Unknown => "-".to_owned(),
+                    names => names,
+                }),
             ],
             notes(doc, step, NAMED),
         );

@@ -6,6 +6,7 @@ use crate::document::codes::Code;
 use crate::document::downtime::{Downtime, Fate, Length, by_harm};
 use crate::document::each::{DrainPreflights, NodePreflight};
 use crate::document::finding::{Certainty, Finding, Verdict};
+use crate::document::harm::HarmClass;
 use crate::document::outcome::DrainOutcome;
 use crate::document::provided::Provided;
 use crate::document::run::OtherDrainer;
@@ -252,8 +253,9 @@ fn with_length(down: &Downtime) -> String {
         Length::UntilReplaced => down.short_length(),
         Length::UntilUncordoned | Length::ForGood => None,
     };
+    let data = (down.harm.class == HarmClass::DataLoss).then(|| "loses data".to_owned());
     let possible = (down.fate == Fate::MayHaveNoReadyPod).then(|| "possible".to_owned());
-    match Vec::from_iter(length.into_iter().chain(possible)).join(", ") {
+    match Vec::from_iter(length.into_iter().chain(possible).chain(data)).join(", ") {
         notes if notes.is_empty() => down.name.clone(),
         notes => format!("{} ({notes})", down.name),
     }

@@ -120,7 +120,9 @@ fn other_outages(doc: &DrainPreflight) -> Option<Prose> {
             && !told.contains(loss)
             && !loss.impact.services.contains(&lead.object)
     });
-    let clauses = downtime::worst_and_count(&Vec::from_iter(untold.map(Downtime::of)));
+    let clauses = downtime::worst_and_count(&Vec::from_iter(
+        untold.map(|loss| Downtime { harm: loss.outage_harm(), ..Downtime::of(loss) }),
+    ));
     (!clauses.is_empty()).then(|| Prose::labelled("Also", sentences(&clauses)))
 }
 

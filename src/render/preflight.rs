@@ -163,8 +163,13 @@ fn entries(doc: &DrainPreflight, said: &str, detail: Detail) -> (Vec<Item>, Opti
         (!leads(item), Reverse(item.severity), item.accepted, Reverse(harm(item)))
     });
     let rest = items.split_off(items.len().min(detail.findings));
+    // The first line may say the same as the first finding in other words.
+    let reworded = lead.filter(|lead| {
+        lead.code == Code::SingleReplica
+            && losses::cost(doc, lead).is_some_and(|cost| words::says(said, &cost))
+    });
     for (place, item) in items.iter_mut().enumerate() {
-        if words::says(said, &item.message) {
+        if words::says(said, &item.message) || place == 0 && reworded.is_some() {
             item.message.clear();
         }
         item.facts.retain(|fact| !words::says(said, fact));

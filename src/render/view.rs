@@ -145,6 +145,7 @@ mod tests {
             kubectl: Kubectl::default(),
             all: false,
             namespace: None,
+            only: None,
         };
         let document = placement::assess(cluster, Some(&install), &request);
         check("placement", &|wide| document.page(wide));

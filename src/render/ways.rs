@@ -53,11 +53,11 @@ fn unavoided(doc: &DrainPreflight, way: &Way) -> Option<String> {
     let finishes = doc.drain.outcome == DrainOutcome::Finishes && !way.as_it_is;
     let worst = doc.worst().filter(|_| finishes && doc.drain.certainty == Certainty::Certain)?;
     if worst.code == Code::LocalData {
-        return Some(format!("{}. For the other workloads, ", worst.remedy.alone()));
+        return Some(format!("{}. To avoid outages, ", worst.remedy.alone()));
     }
     let now = Downtime::of(doc.losses.iter().find(|loss| loss.is(worst) && loss.is_down())?);
     let stays = way.downtime.iter().any(|down| down.what == now.what && down.length >= now.length);
-    stays.then(|| format!("no command keeps {} up. For the other workloads, ", now.name))
+    stays.then(|| format!("no command keeps {} up. For the others, ", now.name))
 }
 
 /// Returns the start of the "To do" text if something is already broken and needs repair first.

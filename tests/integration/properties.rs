@@ -86,6 +86,7 @@ fn views(objects: &[Value], withheld: &[Kind]) -> [Value; 3] {
         kubectl: Kubectl::default(),
         all: true,
         namespace: None,
+        only: None,
     };
     [
         serde_json::to_value(placement::assess(&snapshot, install, &request)).unwrap(),

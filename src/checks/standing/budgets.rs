@@ -42,7 +42,10 @@ impl<'a> Budgets<'a> {
         let listing = &facts.snapshot.budgets;
         let mut missing = Vec::new();
         let mut found = Vec::new();
-        if facts.all {
+        if let Some(namespace) = &facts.only {
+            missing.extend(listing.in_namespace(namespace).err());
+            found.extend(listing.seen_in(namespace));
+        } else if facts.all {
             missing.extend(listing.all().err());
             found.extend(listing.seen());
         } else {

@@ -281,6 +281,7 @@ mod tests {
             kubectl: Kubectl::default(),
             all: false,
             namespace: None,
+            only: None,
         };
         let doc = leases::assess(&cluster, Some(&install), &request);
         let codes = doc

@@ -35,6 +35,8 @@ pub struct Facts<'a> {
     pub workloads: Vec<Workload<'a>>,
     /// Whether to check the whole cluster rather than only GPUStack.
     pub all: bool,
+    /// The one namespace to which `all` is limited.
+    pub only: Option<String>,
     /// The webhooks and aggregated APIs that the API server calls, each with its endpoints.
     pub called: Vec<(Called<'a>, Answering<'a>)>,
     /// Cached assignment of pods to nodes.
@@ -122,12 +124,19 @@ impl<'a> Facts<'a> {
             kubectl,
             workloads,
             all,
+            only: None,
             called,
             placement: OnceCell::new(),
             surges: OnceCell::new(),
             budgets: OnceCell::new(),
             suitable: RefCell::default(),
         }
+    }
+
+    /// Limits the facts to one namespace, if one is given.
+    pub fn within(mut self, only: Option<&str>) -> Self {
+        self.workloads.retain(|workload| only.is_none_or(|only| only == workload.key.namespace));
+        Self { only: only.map(str::to_owned), ..self }
     }
 
     /// Returns the evaluated PDBs.
@@ -165,7 +174,8 @@ impl<'a> Facts<'a> {
         let ours = |set: &&DaemonSet| {
             self.all || self.install.is_some_and(|install| is_ours(install, set))
         };
-        self.snapshot.daemon_sets.seen().iter().filter(ours)
+        let shown = |set: &&DaemonSet| self.only.iter().all(|only| set.metadata.namespace == *only);
+        self.snapshot.daemon_sets.seen().iter().filter(ours).filter(shown)
     }
 
     /// Returns the namespaces of the install and its components.

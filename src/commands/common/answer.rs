@@ -4,6 +4,7 @@
 use std::path::Path;
 use std::time::Instant;
 
+use crate::checks::acceptance;
 use crate::checks::assessed::Request;
 use crate::checks::drain::ending::CAUSES;
 use crate::cluster::connect::flags::ConnectionFlags;
@@ -15,7 +16,6 @@ use crate::document::accepted::Accepted;
 use crate::document::finding::{Finding, Severity, Verdict};
 use crate::document::kubectl::Kubectl;
 use crate::gpustack::install::{self, Found};
-use crate::gpustack::serving;
 use crate::inference;
 use crate::render::changes::Compared;
 use crate::render::page::{Page, Report};
@@ -65,6 +65,9 @@ pub trait Question {
     /// Whether the command uses the GPUStack installation, and so must pick one if there are
     /// several.
     const ABOUT_INSTALL: bool = true;
+
+    /// Whether the command shows the cluster's other workloads if it finds no installation.
+    const FALLS_BACK: bool = false;
 
     /// Returns the shared flags.
     fn given(&self) -> Given<'_>;
@@ -170,6 +173,7 @@ pub fn request<Q: Question>(question: &Q, connection: &ConnectionFlags) -> Reque
         kubectl: kubectl.asking(std::iter::once(Q::NAME.to_owned()).chain(question.words())),
         all: !question.needs_install(),
         namespace: connection.namespace.clone(),
+        only: None,
     }
 }
 
@@ -280,16 +284,17 @@ fn judge<Q: Question>(
         true => install::find(snapshot, release, namespace.as_deref()),
         false => Found::None,
     };
+    let accept = acceptance::with_annotations(&request.accept, snapshot);
+    let mut request = Request { accept, ..request.clone() };
     if let Found::Several(installs) = found {
         let install = installs::which(installs)?;
         *chosen = Some((install.release.to_owned(), install.namespace.to_owned()));
         found = Found::One(install);
     } else if question.needs_install() {
+        let may_fall_back = Q::FALLS_BACK && release.is_none() && namespace == request.namespace;
         match &found {
-            Found::None
-                if release.is_none() && namespace.is_none() && serving::is_there(snapshot) =>
-            {
-                return Err(workers_alone());
+            Found::None if may_fall_back && namespace.iter().all(|it| exists(snapshot, it)) => {
+                (request.all, request.only) = (true, namespace);
             }
             Found::None => return Err(no_install(release, namespace.as_deref())),
             Found::Unknown(missing) => return Err(cannot_look(missing)),
@@ -297,7 +302,16 @@ fn judge<Q: Question>(
         }
     }
     let _working = Progress::new("checking the cluster", Instant::now());
-    question.assess(snapshot, &found, request)
+    question.assess(snapshot, &found, &request)
+}
+
+/// Returns whether anything shows that the namespace exists. A mistyped one must not pass a gate.
+fn exists(snapshot: &Snapshot, namespace: &str) -> bool {
+    snapshot.namespaces.find("", namespace).is_some()
+        || snapshot.pods.seen_in(namespace).next().is_some()
+        || !snapshot.deployments.seen_in(namespace).is_empty()
+        || !snapshot.budgets.seen_in(namespace).is_empty()
+        || !snapshot.leases.seen_in(namespace).is_empty()
 }
 
 /// Fails if files declared complete are not, unless the verdict is `unsafe`. The missing objects
@@ -325,19 +339,6 @@ pub fn no_install(release: Option<&str>, namespace: Option<&str>) -> Failure {
         Some(
             "add -A to look at every workload; or say where GPUStack is, with -n NAMESPACE and \
             --release NAME"
-                .to_owned(),
-        ),
-    )
-}
-
-/// Builds the error for a cluster that runs GPUStack workers but neither the server nor the
-/// operator.
-fn workers_alone() -> Failure {
-    Failure::unreadable(
-        "only GPUStack's workers run in this cluster, and they have no replicas to place"
-            .to_owned(),
-        Some(
-            "drain-preflight NODE says what a drain does to its models; -A looks at every workload"
                 .to_owned(),
         ),
     )

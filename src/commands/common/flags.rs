@@ -6,7 +6,7 @@ use std::time::Duration;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueEnum};
 
-use crate::document::accepted::Accepted;
+use crate::document::accepted::{Accepted, Target};
 use crate::document::codes::Code;
 
 use crate::commands::common::answer::Given;
@@ -243,7 +243,7 @@ pub fn accepted(text: &str) -> Result<Accepted, String> {
     if name.as_ref().is_some_and(String::is_empty) {
         return Err("a name is missing after `=`".to_owned());
     }
-    Ok(Accepted { code, name })
+    Ok(Accepted { code, target: name.map_or(Target::All, Target::Name) })
 }
 
 /// Parses a finding code.

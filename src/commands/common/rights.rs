@@ -5,14 +5,17 @@ use std::io::{self, Write};
 
 use serde::Serialize;
 
+use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::kubeadm;
 use crate::document::kubectl::Kubectl;
 use crate::gpustack::install::DEFAULT_NAMESPACE;
+use crate::kubernetes::drain::DrainFlags;
 use crate::render::yaml;
 use crate::text::harmless;
 
 use crate::commands::common::failure::Failure;
+use crate::commands::reading;
 
 /// The permissions that a command needs. Commands only list objects and send dry-run requests.
 #[derive(Clone, Debug)]
@@ -45,7 +48,7 @@ struct Rule {
     resources: Vec<&'static str>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     resource_names: Vec<&'static str>,
-    verbs: [&'static str; 1],
+    verbs: Vec<&'static str>,
 }
 
 /// Builds one `list` rule per API group.
@@ -58,7 +61,7 @@ fn rules(kinds: impl Iterator<Item = Kind>) -> Vec<Rule> {
         api_groups: [group],
         resources,
         resource_names: Vec::new(),
-        verbs: ["list"],
+        verbs: vec!["list"],
     };
     groups.into_iter().map(rule).collect()
 }
@@ -73,7 +76,7 @@ fn tried(rights: &Rights) -> Vec<Rule> {
         api_groups: [""],
         resources,
         resource_names: Vec::new(),
-        verbs: [verb],
+        verbs: vec![verb],
     };
     verbs.into_iter().map(rule).collect()
 }
@@ -89,7 +92,58 @@ pub fn print(
     namespace: Option<&str>,
     kubectl: &Kubectl,
 ) -> Result<u8, Failure> {
-    match write(command, rights, namespace, kubectl, &mut io::stdout().lock()) {
+    written(write(command, rights, &[], namespace, kubectl, &mut io::stdout().lock()))
+}
+
+/// A permission that a command needs to change the cluster: the API group, resources and verbs.
+type Grant = (&'static str, &'static [&'static str], &'static [&'static str]);
+
+/// What `kubectl drain` and `kubectl uncordon` need besides lists and evictions
+/// (`k8s.io/kubectl/pkg/drain`). Pods are only created in dry runs.
+const DRAIN: [Grant; 3] = [
+    ("", &["nodes"], &["get", "patch"]),
+    ("", &["pods"], &["get", "create"]),
+    ("apps", &["daemonsets"], &["get"]),
+];
+
+const EVICT: Grant = ("", &["pods/eviction"], &["create"]);
+
+const DELETE: Grant = ("", &["pods"], &["delete"]);
+
+/// What the commands of a plan need, and those that undo them.
+const RESTORE: [Grant; 6] = [
+    ("apps", &["deployments", "replicasets", "statefulsets"], &["get", "watch", "patch"]),
+    (
+        "apps",
+        &["deployments/scale", "replicasets/scale", "statefulsets/scale"],
+        &["get", "patch", "update"],
+    ),
+    ("autoscaling", &["horizontalpodautoscalers"], &["get", "patch"]),
+    ("batch", &["jobs"], &["get", "patch"]),
+    ("policy", &["poddisruptionbudgets"], &["get", "watch", "patch", "create", "delete"]),
+    ("", &["pods"], &["watch", "patch"]),
+];
+
+/// Prints the role of a command that drains nodes. It is always a `ClusterRole`, because a node has
+/// pods of any namespace.
+///
+/// # Errors
+/// Fails if stdout cannot be written.
+pub fn print_for_drain(
+    command: &str,
+    flags: &DrainFlags,
+    restores: bool,
+    connection: &ConnectionFlags,
+) -> Result<u8, Failure> {
+    let removal = if flags.disable_eviction { DELETE } else { EVICT };
+    let grants = DRAIN.into_iter().chain([removal]).chain(RESTORE.into_iter().filter(|_| restores));
+    let (rights, kubectl) = (reading::drain::rights(), Kubectl::new(connection.repeat()));
+    let out = &mut io::stdout().lock();
+    written(write(command, &rights, &Vec::from_iter(grants), None, &kubectl, out))
+}
+
+fn written(result: io::Result<()>) -> Result<u8, Failure> {
+    match result {
         Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
             Err(Failure::unreadable(format!("cannot write the answer: {error}"), None))
         }
@@ -100,6 +154,7 @@ pub fn print(
 fn write(
     command: &str,
     rights: &Rights,
+    grants: &[Grant],
     namespace: Option<&str>,
     kubectl: &Kubectl,
     out: &mut dyn Write,
@@ -124,7 +179,7 @@ fn write(
             api_groups: [""],
             resources: vec!["configmaps"],
             resource_names: vec![kubeadm::NAME],
-            verbs: ["list"],
+            verbs: vec!["list"],
         });
     }
     let narrow = namespace.is_some();
@@ -132,7 +187,14 @@ fn write(
     if !narrow {
         roles[0].rules.extend(tried(rights));
     }
-    writeln!(out, "# All that {command} reads. Apply it, and grant it to USER:")?;
+    roles[0].rules.extend(grants.iter().map(|(group, resources, verbs)| Rule {
+        api_groups: [group],
+        resources: resources.to_vec(),
+        resource_names: Vec::new(),
+        verbs: verbs.to_vec(),
+    }));
+    let does = if grants.is_empty() { "reads" } else { "reads and changes" };
+    writeln!(out, "# All that {command} {does}. Apply it, and grant it to USER:")?;
     writeln!(out, "#   {}", harmless(&grant("clusterrole", &[]), false))?;
     // Never grant cluster-wide access to Secrets.
     if let Some(namespace) = namespace.or(rights.secrets.then_some(DEFAULT_NAMESPACE)) {
@@ -152,7 +214,7 @@ fn write(
                 api_groups: [""],
                 resources: vec!["secrets"],
                 resource_names: Vec::new(),
-                verbs: ["list"],
+                verbs: vec!["list"],
             });
         }
         roles.push(Role {

@@ -25,8 +25,7 @@ pub struct Wanted {
     pub ports: bool,
     /// Whether to read all namespaces (`-A`).
     pub all: bool,
-    /// Whether to also read the cluster's control plane, and all workloads if GPUStack is not
-    /// installed.
+    /// Whether to also read the cluster's control plane.
     pub cluster_too: bool,
 }
 
@@ -86,7 +85,8 @@ pub async fn read(
         reader.read(&[(Kind::Deployment, here)], &mut snapshot).await?;
     }
     let found = install::find(&snapshot, release, namespace_of(&snapshot, connection).as_deref());
-    if wanted.cluster_too && matches!(found, Found::None) && connection.namespace.is_none() {
+    // Without GPUStack, the answer is about all workloads.
+    if !wanted.all && matches!(found, Found::None) && connection.namespace.is_none() {
         let all: Vec<_> = wanted.namespaced.iter().map(|kind| (*kind, Scope::Cluster)).collect();
         reader.read(&all, &mut snapshot).await?;
         account(&reader);

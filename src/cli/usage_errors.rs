@@ -1,0 +1,56 @@
+//! Replaces those tips of clap that point the wrong way.
+
+use std::ffi::OsString;
+
+use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
+
+use crate::text::harmless;
+
+/// Flags that select files, which the commands that change a cluster do not have.
+const OF_FILES: [&str; 4] = ["-f", "--filename", "--complete", "--with"];
+
+/// Corrects the tips of a parse error. `words` is the whole command line.
+pub fn correct(error: &mut Error, words: &[OsString]) {
+    let tip = match error.kind() {
+        ErrorKind::UnknownArgument => {
+            // clap builds the usage line from the given arguments, which yields an invalid
+            // combination when a flag is mistyped.
+            error.remove(ContextKind::Usage);
+            for_a_flag(error, words)
+        }
+        ErrorKind::InvalidSubcommand => for_a_node_name(error, words),
+        _ => None,
+    };
+    if let Some(tip) = tip {
+        error.remove(ContextKind::SuggestedArg);
+        error.remove(ContextKind::SuggestedSubcommand);
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
+    }
+}
+
+fn for_a_flag(error: &mut Error, words: &[OsString]) -> Option<String> {
+    let flag = error.get(ContextKind::InvalidArg)?.to_string();
+    // clap suggests `-- FLAG` where a command takes names, but no name starts with a dash.
+    let as_a_value = error.get(ContextKind::Suggested).map(ToString::to_string);
+    if as_a_value.is_some_and(|tip| tip.contains(&format!("-- {flag}"))) {
+        error.remove(ContextKind::Suggested);
+    }
+    let changes_a_cluster = words.iter().any(|word| word == "drain" || word == "failover-drill");
+    (changes_a_cluster && OF_FILES.contains(&flag.as_str())).then(|| {
+        format!(
+            "this command works on a live cluster. For a prediction with {flag}, use \
+                'kubectl gpustack-ha drain-preflight'"
+        )
+    })
+}
+
+fn for_a_node_name(error: &Error, words: &[OsString]) -> Option<String> {
+    let word = error.get(ContextKind::InvalidSubcommand)?.to_string();
+    let is_typo = error.get(ContextKind::SuggestedSubcommand).is_some()
+        && word.chars().all(|character| character.is_ascii_lowercase() || character == '-');
+    let is_nested = words.iter().any(|word| word == "values" || word == "help");
+    (!is_typo && !is_nested).then(|| {
+        let node = harmless(&word, false);
+        format!("if that is a node, run 'kubectl gpustack-ha drain-preflight {node}'")
+    })
+}

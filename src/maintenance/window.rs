@@ -1,0 +1,71 @@
+//! Estimates how long the steps of a plan take, without the work on the nodes.
+//!
+//! A step lasts from the first eviction until every replacement is Ready. The pods of a node leave
+//! in parallel, except that a PDB lets them go in rounds, each of which waits for the replacements
+//! of the previous one. kubectl drains the nodes of a step one after the other.
+
+use std::collections::HashMap;
+
+use crate::cluster::objects::{OwnerReference, Pod};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::drain_plan::TimeEstimate;
+use crate::document::preflight::{DrainPreflight, ReplacementOutcome};
+use crate::document::seconds::Seconds;
+use crate::kubernetes::startup;
+
+/// The wait until kubectl retries an eviction that a PDB rejected
+/// (`k8s.io/kubectl/pkg/drain/drain.go`, evictPods).
+const RETRY: Seconds = Seconds::new(0, 5);
+
+/// Estimates one step. Returns `None` if it replaces pods, and none of them shows its start time.
+pub fn step(document: &DrainPreflight, snapshot: &Snapshot) -> Option<TimeEstimate> {
+    let mut starts = Starts { snapshot, of_controllers: HashMap::new() };
+    let mut drains: HashMap<&str, Seconds> = HashMap::new();
+    let (mut last_start, mut unknown_pods) = (None, 0);
+    for row in document.leaving() {
+        let Some(pod) = row.pod_in(snapshot).filter(|pod| !pod.finished()) else { continue };
+        let is_replaced = row.replacement.outcome != ReplacementOutcome::None;
+        let start = if is_replaced { starts.estimate(pod) } else { None };
+        unknown_pods += usize::from(is_replaced && start.is_none());
+        last_start = start.map(|start| start.later(last_start.unwrap_or_default())).or(last_start);
+        let shutdown = Seconds::new(0, startup::shutdown(&pod.spec));
+        let round = shutdown + start.unwrap_or_default() + RETRY;
+        let gone = (1..row.round.unwrap_or(1)).fold(shutdown, |sum, _| sum + round);
+        let drain = drains.entry(&row.node).or_default();
+        *drain = drain.later(gone);
+    }
+    if last_start.is_none() && unknown_pods > 0 {
+        return None;
+    }
+    let seconds = drains.into_values().fold(last_start.unwrap_or_default(), |sum, it| sum + it);
+    Some(TimeEstimate { seconds, unknown_pods })
+}
+
+/// Estimates of start times, with a cache for the pods that are no evidence themselves.
+struct Starts<'a> {
+    snapshot: &'a Snapshot,
+    of_controllers: HashMap<(&'a str, &'a OwnerReference), Option<Seconds>>,
+}
+
+impl<'a> Starts<'a> {
+    fn estimate(&mut self, pod: &'a Pod) -> Option<Seconds> {
+        if let Some(own) = startup::estimate([pod]) {
+            return Some(own.into());
+        }
+        let (namespace, controller) = (pod.metadata.namespace.as_str(), pod.metadata.controller()?);
+        *self.of_controllers.entry((namespace, controller)).or_insert_with(|| {
+            let pods = self.snapshot.pods.seen_in(namespace);
+            let peers = pods.filter(|peer| peer.metadata.controller() == Some(controller));
+            startup::estimate(peers).map(Seconds::from)
+        })
+    }
+}
+
+/// Adds up the steps. Returns `None` if there is no step, or if a step has no estimate.
+pub fn total(steps: impl IntoIterator<Item = Option<TimeEstimate>>) -> Option<TimeEstimate> {
+    let steps: Vec<TimeEstimate> = steps.into_iter().collect::<Option<_>>()?;
+    steps.into_iter().reduce(|sum, step| TimeEstimate {
+        seconds: sum.seconds + step.seconds,
+        unknown_pods: sum.unknown_pods + step.unknown_pods,
+    })
+}
