@@ -174,7 +174,7 @@ impl Question for DrainPlanArgs {
             Planned::Plan(plan) => {
                 !plan.blocked.is_empty() || plan.steps.iter().any(|step| step.may_block)
             }
-            Planned::Run(run) => run.drain.outcome.is_blocked(),
+            Planned::Run(run) => run.drain.outcome.may_block(run.drain.certainty),
         }
     }
 

@@ -237,10 +237,12 @@ impl Question for DrainPreflightArgs {
     fn is_blocked(document: &Answered) -> bool {
         match document {
             Answered::Drain(drain) | Answered::Namespaces(drain) => {
-                drain.drain.outcome.is_blocked()
+                drain.drain.outcome.may_block(drain.drain.certainty)
             }
-            Answered::Each(each) => each.nodes.iter().any(|node| node.outcome.is_blocked()),
-            Answered::Run(run) => run.drain.outcome.is_blocked(),
+            Answered::Each(each) => {
+                each.nodes.iter().any(|node| node.outcome.may_block(node.certainty))
+            }
+            Answered::Run(run) => run.drain.outcome.may_block(run.drain.certainty),
         }
     }
 

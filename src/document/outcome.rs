@@ -2,6 +2,8 @@
 
 use serde::Serialize;
 
+use crate::document::finding::Certainty;
+
 /// The outcome of a drain. Later values take precedence over earlier ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -22,9 +24,10 @@ pub enum DrainOutcome {
 }
 
 impl DrainOutcome {
-    /// Returns whether the drain hangs, fails or is refused.
-    pub const fn is_blocked(self) -> bool {
+    /// Returns whether the drain may hang, fail or be refused.
+    pub fn may_block(self, certainty: Certainty) -> bool {
         matches!(self, Self::Refused | Self::Fails | Self::Hangs)
+            || (self, certainty) == (Self::Finishes, Certainty::Possible)
     }
 
     pub const fn as_str(self) -> &'static str {

@@ -221,7 +221,7 @@ impl Planner<'_> {
             number,
             verdict: document.verdict,
             accepted: accepted(&document.findings).next().is_some(),
-            may_block: document.drain.outcome.is_blocked(),
+            may_block: document.drain.outcome.may_block(document.drain.certainty),
             estimate: window::step(document, self.sequence.current().snapshot()),
             evictions: document.leaving().count(),
             moves: document.leaving().filter(|row| !ended(row)).count(),

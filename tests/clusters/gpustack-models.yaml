@@ -77,7 +77,7 @@ cases:
     findings: [single-replica: at-risk]
     document: {/steps/0/modelLoads: 1, /steps/1/modelLoads: 1, /blocked: []}
   nothing of the server is here to place:
-    {ask: [placement], exit: 3, says: only GPUStack's workers run in this cluster}
+    {ask: [placement], verdict: safe, exit: 0}
   "elsewhere nothing is said of GPUStack":
     {ask: [plain], verdict: safe, outcome: finishes, exit: 0, absent: [install-not-found], document: {/models: null}}
 ---

@@ -12,6 +12,7 @@ mod components;
 mod connection;
 mod drainers;
 mod dry_runs;
+mod durations;
 mod foreign;
 mod gpustack;
 mod in_cluster;
@@ -72,6 +73,7 @@ fn main() {
         (connection::CONNECTION, connection::play),
         (changes::CHANGES, changes::play),
         (dry_runs::DRY_RUNS, dry_runs::play),
+        (durations::DURATIONS, durations::play),
         (in_cluster::IN_CLUSTER, in_cluster::play),
         (node_failure::NODE_FAILURE, node_failure::play),
         (plan::PLAN, plan::play),
@@ -107,6 +109,7 @@ fn main() {
         .into_iter()
         .chain([random::selftest(), outcome::selftest()])
         .chain(node_failure::trials())
+        .chain([durations::trial()])
         .chain(rights::trials())
         .chain([maintenance::trial(), interrupted::trial(), connection::trial()])
         .chain([changes::trial(), dry_runs::trial(), in_cluster::trial(), plan::trial()])

@@ -1296,3 +1296,35 @@ fn where_nothing_helps_the_script_drains_and_says_what_goes_down() {
         assert!(script.lines().any(|other| other == line), "{line:?} is not in {script}");
     }
 }
+
+#[test]
+fn a_bare_node_name_suggests_the_preflight() {
+    let output = run(&["cp-1"]);
+    refuses(&output, 2, &["kubectl gpustack-ha drain-preflight cp-1"]);
+    assert!(!err(&output).contains("mcp"), "{}", err(&output));
+}
+
+#[test]
+fn drain_with_a_file_suggests_the_preflight() {
+    let output = run(&["drain", "cp-1", "-f", SAFE]);
+    refuses(&output, 2, &["live cluster", "drain-preflight"]);
+    assert!(!err(&output).contains("-- -f"), "{}", err(&output));
+}
+
+#[test]
+fn commands_that_drain_print_their_role() {
+    for command in ["drain", "failover-drill"] {
+        let role = answers(&run(&[command, "--explain-rbac"]), 0);
+        assert!(role.contains("pods/eviction") && role.contains("patch"), "{role}");
+        assert!(!role.contains("deployments/scale"), "{role}");
+    }
+    let role = answers(&run(&["drain", "--restore", "--explain-rbac"]), 0);
+    assert!(role.contains("deployments/scale"), "{role}");
+}
+
+#[test]
+fn only_predictions_can_fail_on_blocked() {
+    for command in ["verify", "pdb"] {
+        refuses(&run(&[command, "--fail-on", "blocked", "-f", SAFE]), 2, &["invalid value"]);
+    }
+}

@@ -22,10 +22,13 @@ pub fn problems(document: &Value, page: &str, objects: &[Value]) -> Vec<String> 
         problems.extend(again.map(|sentence| format!("twice: {sentence}")));
     }
     problems.extend(foreign_fixes(document));
+    if head.contains("nothing, as you accepted") && document["verdict"] != "safe" {
+        problems.push(format!("false: nothing to do: {head}"));
+    }
     let claims = match text(&document["kind"]) {
         "DrainPreflight" => drain(document, &head, page),
         "DrainPreflights" => each(document),
-        "DrainPlan" => plan(document),
+        "DrainPlan" => plan(document, page),
         "Verification" => verification(document, page),
         "LeaseStatus" => {
             vec![("every lease", !head.contains("Every") || !list(&document["leases"]).is_empty())]
@@ -176,6 +179,20 @@ fn drain(document: &Value, head: &str, page: &str) -> Claims {
     let mut fractions = head.split(' ').filter_map(|word| word.split_once('/'));
     vec![
         ("fits on one screen", page.lines().count() <= SCREEN),
+        ("the duration", losses.iter().all(|loss| duration_agrees(loss, first))),
+        (
+            "the result follows the to-do",
+            head.split_once("nothing goes down").is_none_or(|(before, _)| {
+                before.contains(" To do: ") && before.ends_with(" Then: ")
+            }),
+        ),
+        (
+            "what no command avoids",
+            head.split_once("no command keeps ").is_none_or(|(_, rest)| {
+                let name = format!(" {} (", rest.split(' ').next().unwrap_or_default());
+                list(&way["downtime"]).iter().any(|down| text(down).contains(&name))
+            }),
+        ),
         ("how the drain ends", first.contains(verb)),
         ("nothing is evicted", !first.contains("evicts nothing.") || evicted == 0),
         (
@@ -271,10 +288,14 @@ fn each(document: &Value) -> Claims {
     ]
 }
 
-fn plan(document: &Value) -> Claims {
+fn plan(document: &Value, page: &str) -> Claims {
     let (first, steps) = (text(&document["headline"]["text"]), list(&document["steps"]));
     let total = |what| stated(first, &[what]).unwrap_or(0);
     vec![
+        (
+            "an accepted step is not shown as safe",
+            !steps.iter().any(|step| hides_acceptance(step, page)),
+        ),
         ("steps", total("step") == steps.len()),
         ("what goes wrong in any case", first.contains(text(&document["provided"]["why"]))),
         (
@@ -296,4 +317,21 @@ fn verification(document: &Value, page: &str) -> Claims {
     let shown: usize =
         rows.map(|row| stated(row, &["check passed", "checks passed"]).unwrap_or(1)).sum();
     vec![("[ok] only where no finding speaks against it", shown == passed.count())]
+}
+
+/// Returns whether a duration that the first line gives for a workload is near its range.
+fn duration_agrees(loss: &Value, first: &str) -> bool {
+    let said = format!("but {} has no Ready pod for about ", text(&loss["name"]));
+    let Some((_, rest)) = first.split_once(&said) else { return true };
+    let mut words = rest.split([' ', '.']);
+    let count: usize = words.next().and_then(|count| count.parse().ok()).unwrap_or(usize::MAX);
+    let seconds = count.saturating_mul(if words.next() == Some("min") { 60 } else { 1 });
+    let range = &loss["downtimeSeconds"];
+    (number(&range["least"])..=number(&range["most"])).contains(&seconds)
+}
+
+fn hides_acceptance(step: &Value, page: &str) -> bool {
+    let start = format!("{} ", step["number"]);
+    let mut rows = page.lines().filter(|line| line.starts_with(&start));
+    step["accepted"] == true && rows.any(|row| row.contains(" safe "))
 }
