@@ -308,7 +308,11 @@ pub fn worst_and_count<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<S
         false => "may go",
     };
     let more = format!("{} {go} down", counted(distinct.len(), "more workload"));
-    clauses([*worst]).into_iter().chain((!distinct.is_empty()).then_some(more)).collect()
+    let mut said = clauses([*worst]);
+    if worst.harm.class == HarmClass::DataLoss {
+        said.iter_mut().for_each(|clause| clause.push_str(", and loses data"));
+    }
+    said.into_iter().chain((!distinct.is_empty()).then_some(more)).collect()
 }
 
 #[cfg(test)]

@@ -4,7 +4,8 @@
 //! updateLastTransitionTime). After a container restart or a failed readiness probe, the time of
 //! the first start is lost, so such pods are no evidence. A restart shows in `restartCount`. A
 //! failed probe leaves no trace in the pod, and is recognized by a wait for Ready that is longer
-//! than the probes allow, or much longer than that of the other pods.
+//! than the probes allow. A pod that is merely slower than its peers still counts, because it may
+//! have started with a cold cache, as its replacement will.
 
 use crate::cluster::objects::{Container, Pod, PodSpec, Probe, Second};
 
@@ -35,25 +36,11 @@ pub struct Startup {
     pub most: u32,
 }
 
-/// The first start of one pod, in seconds.
-#[derive(Clone, Copy)]
-struct Sample {
-    /// From scheduling to Ready.
-    total: u32,
-    /// From the start of the containers to Ready. A later flap inflates only this part.
-    warm_up: u32,
-}
-
 /// Estimates the start of a new pod from the pods of the same workload. Returns `None` if none of
 /// them shows how long its first start took.
 pub fn estimate<'a>(pods: impl IntoIterator<Item = &'a Pod>) -> Option<Startup> {
-    let mut samples: Vec<Sample> = pods.into_iter().filter_map(sample).collect();
-    samples.sort_by_key(|sample| sample.warm_up);
-    let typical = samples.get(samples.len().checked_sub(1)? / 2)?.warm_up;
-    let limit = typical.saturating_mul(3).saturating_add(MAX_SETTLING);
-    let believable = samples.iter().filter(|sample| sample.warm_up <= limit);
-    let totals = believable.map(|sample| sample.total);
-    let (fastest, slowest) = (totals.clone().min()?, totals.max()?);
+    let samples: Vec<u32> = pods.into_iter().filter_map(first_start).collect();
+    let (fastest, slowest) = (*samples.iter().min()?, *samples.iter().max()?);
     Some(Startup {
         least: (fastest - fastest / 5).saturating_sub(REACTION / 2),
         most: slowest.saturating_add(slowest / 5 + REACTION),
@@ -69,7 +56,8 @@ pub fn shutdown(spec: &PodSpec) -> u32 {
     }
 }
 
-fn sample(pod: &Pod) -> Option<Sample> {
+/// Returns the seconds from the scheduling of a pod until it first became Ready.
+fn first_start(pod: &Pod) -> Option<u32> {
     if pod.status.restarted() {
         return None;
     }
@@ -95,7 +83,7 @@ fn sample(pod: &Pod) -> Option<Sample> {
         _ if times.containers_started.is_some() && is_ready_once_started(&pod.spec) => 0,
         _ => return None,
     };
-    Some(Sample { total: preparation.saturating_add(warm_up), warm_up })
+    Some(preparation.saturating_add(warm_up))
 }
 
 /// Returns when the kubelet first saw the pod.
@@ -181,7 +169,7 @@ mod tests {
     fn a_later_flap_does_not_inflate_the_estimate() {
         let normal = range(&[pod(3, 20, 20)]);
         assert_eq!(range(&[pod(3, 20, DAY)]), normal, "the node stopped responding");
-        assert_eq!(range(&[pod(3, 20, 20), pod(3, 900, 900)]), normal, "a peer was much faster");
+        assert_eq!(range(&[pod(3, 20, 20), pod(3, DAY, DAY)]), normal, "a peer is evidence");
         assert_eq!(range(&[pod(3, DAY, DAY)]), None, "the probe failed");
         let mut unprobed = pod(20, DAY, DAY);
         unprobed["spec"]["containers"][0]["readinessProbe"] = Value::Null;

@@ -10,7 +10,7 @@ cases:
     outcome: finishes
     exit: 1
     findings: [webhook-blocks-eviction: at-risk, replacement-returns: at-risk]
-    document: {/findings/0/message: "web starts on the drained node again, as the cordon fails. It then stops with the machine"}
+    document: {/findings/1/message: "web starts on the drained node again, as the cordon fails. It then stops with the machine"}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: hook, namespace: guard}, spec: {selector: {app: hook}, ports: [{port: 443}]}}
 ---

@@ -194,8 +194,9 @@ cases:
     says: "--release gpustack-operator -n well"
   no install there:
     ask: [placement, -n, other]
-    exit: 3
-    says: there is no GPUStack installation in namespace other
+    verdict: at-risk
+    exit: 0
+    document: {/install: null, /components/0/namespace: other}
   without nodes:
     ask: [placement, -n, well]
     without: [Node]

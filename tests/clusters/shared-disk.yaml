@@ -20,10 +20,10 @@ cases:
     outcome: finishes
     exit: 1
     document:
-      /findings/0/object/name: scaled
-      /findings/0/remedy/command: 'kubectl patch hpa web-load -n app --type=merge -p ''{"spec":{"minReplicas":2,"maxReplicas":5}}'''
-      /findings/1/object/name: two
-      /findings/1/remedy/command: null
+      /findings/1/object/name: scaled
+      /findings/1/remedy/command: 'kubectl patch hpa web-load -n app --type=merge -p ''{"spec":{"minReplicas":2,"maxReplicas":5}}'''
+      /findings/0/object/name: two
+      /findings/0/remedy/command: null
   a second replica would wait for the volume of the first:
     ask: [n1]
     verdict: at-risk

@@ -220,7 +220,7 @@ fn evaluate<Q: Question>(
         terminal::write(&document.page(false), &style, &mut page)?;
     }
     Ok(Answer {
-        exit: answer::exit(verdict, given.fail_on).into(),
+        exit: answer::exit_code(question, &document, verdict).into(),
         document: Some(serde_json::from_slice(&json)?),
         page: String::from_utf8(page)?,
         errors: String::new(),

@@ -143,10 +143,7 @@ pub async fn run<Q: Question>(question: &Q, connection: &ConnectionFlags) -> Res
     if let Some(target) = given.metrics_to {
         metrics::deliver(&document, Q::NAME, target).await?;
     }
-    let mut exit = exit(verdict, given.fail_on);
-    if given.fail_on == Some(FailOn::Blocked) {
-        exit = blocked_exit(Q::is_blocked(&document), verdict, document.findings());
-    }
+    let mut exit = exit_code(question, &document, verdict);
     match given.since {
         Some(file) => {
             let (changes, open) = since::changes(question, connection, &request, &document, file)?;
@@ -189,6 +186,14 @@ pub async fn page<Q: Question>(
     let request = request(question, connection);
     let (document, _) = once(question, connection, &request, &mut None).await?;
     Ok(document.page(false))
+}
+
+/// Returns the exit code of a command's result, without regard to `--since`.
+pub fn exit_code<Q: Question>(question: &Q, document: &Q::Document, verdict: Verdict) -> u8 {
+    match question.given().fail_on {
+        Some(FailOn::Blocked) => blocked_exit(Q::is_blocked(document), verdict, document.findings()),
+        fail_on => exit(verdict, fail_on),
+    }
 }
 
 /// Maps a verdict to an exit code: 3 if unknown, 1 if it meets `--fail-on`, and 0 otherwise.

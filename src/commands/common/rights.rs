@@ -224,6 +224,9 @@ fn write(
             rules,
         });
     }
+    if !grants.is_empty() {
+        writeln!(out, "# Pods are created with dryRun=All alone. The permission itself allows more.")?;
+    }
     if !rights.tries.is_empty() {
         writeln!(
             out,
