@@ -105,7 +105,7 @@ impl Downtime {
     pub fn is_of(&self, workload: &ObjectRef) -> bool {
         let ObjectRef { kind, namespace, name } = workload;
         let namespace = namespace.as_deref().unwrap_or_default();
-        self.what == format!("{} {name} ({namespace})", kind.to_lowercase())
+        self.what.ends_with(&format!("{} {name} ({namespace})", kind.to_lowercase()))
     }
 
     /// Returns the sort key for its harm. The greater key is the worse.

@@ -20,7 +20,6 @@ pub fn blocks(doc: &DrainPreflight, rows: usize) -> Vec<Block> {
     let mut table = Table::new(&["WORKLOAD", "DOWN FOR", "AVOIDABLE"], 2);
     for loss in shown {
         let counts = doc.findings.iter().any(|finding| finding.counts() && loss.is(finding));
-        let role = loss.role.as_ref().map(|role| format!(" ({role})")).unwrap_or_default();
         let cells = vec![
             Cell::new(match &loss.role {
                 Some(role) => format!("{}/{} ({role})", loss.namespace, loss.name),

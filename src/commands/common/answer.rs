@@ -191,7 +191,9 @@ pub async fn page<Q: Question>(
 /// Returns the exit code of a command's result, without regard to `--since`.
 pub fn exit_code<Q: Question>(question: &Q, document: &Q::Document, verdict: Verdict) -> u8 {
     match question.given().fail_on {
-        Some(FailOn::Blocked) => blocked_exit(Q::is_blocked(document), verdict, document.findings()),
+        Some(FailOn::Blocked) => {
+            blocked_exit(Q::is_blocked(document), verdict, document.findings())
+        }
         fail_on => exit(verdict, fail_on),
     }
 }

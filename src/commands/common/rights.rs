@@ -225,7 +225,10 @@ fn write(
         });
     }
     if !grants.is_empty() {
-        writeln!(out, "# Pods are created with dryRun=All alone. The permission itself allows more.")?;
+        writeln!(
+            out,
+            "# Pods are created with dryRun=All alone. The permission itself allows more."
+        )?;
     }
     if !rights.tries.is_empty() {
         writeln!(
