@@ -15,6 +15,7 @@ pub mod failure;
 pub mod leases;
 pub mod pdb;
 pub mod placement;
+pub mod rollout;
 pub mod standing;
 pub mod verify;
 

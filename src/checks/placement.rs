@@ -13,7 +13,6 @@ use crate::gpustack::components::Loss;
 use crate::gpustack::install::Install;
 use crate::kubernetes::called::{self, Answering, CalledKind};
 use crate::kubernetes::leases::{self, Holder};
-use crate::kubernetes::surge::Surge;
 
 use super::assessed::{Request, header, view};
 use super::leases::{gap_after_loss, standbys};
@@ -260,12 +259,9 @@ fn gaps(facts: &Facts<'_>, all: bool) -> BTreeSet<Gap> {
             gaps.insert(if decides { gap.decisive() } else { gap });
         }
     }
-    for deployment in facts.workloads.iter().filter_map(|workload| workload.deployment) {
-        if let Surge::Unknown(why) = facts.surge(deployment) {
-            let what = format!(
-                "whether a rollout of {} finds its host ports free",
-                deployment.metadata.name
-            );
+    for (key, rollout) in facts.rollouts() {
+        if let Some(why) = &rollout.ports_unknown {
+            let what = format!("whether a rollout of {} finds its host ports free", key.name);
             let missing = snapshot.nodes.all().err().or_else(|| snapshot.pods.all().err());
             let gap = missing
                 .map_or_else(|| Gap::undecided(&what, why), |missing| Gap::unread(&what, &missing));

@@ -1,7 +1,11 @@
 //! Help layout: examples and the most commonly used commands and flags come first.
 
-use clap::{Arg, ArgAction, Command, CommandFactory};
+use std::any::TypeId;
 
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use clap::{Arg, ArgAction, Command, CommandFactory, ValueEnum};
+
+use crate::commands::common::flags::Format;
 use crate::text::wrap;
 
 use super::Cli;
@@ -11,7 +15,7 @@ const COLUMNS: usize = 80;
 
 /// Command groups in the top-level help. Commands not listed here appear under "More".
 const GROUPS: [(&str, &[&str]); 5] = [
-    ("Before a change", &["drain-preflight", "drain-plan", "node-failure"]),
+    ("Before a change", &["drain-preflight", "rollout-preflight", "node-failure", "drain-plan"]),
     ("During maintenance", &["drain", "stuck", "failover-drill"]),
     ("The current state", &["verify", "placement", "pdb", "leases", "control-plane", "gpu"]),
     ("GPUStack's values", &["values"]),
@@ -21,7 +25,7 @@ const GROUPS: [(&str, &[&str]); 5] = [
 const EXAMPLES: &str = "\
 Examples:
   kubectl gpustack-ha drain-preflight cp-1
-  kubectl gpustack-ha drain-preflight --each
+  kubectl gpustack-ha node-failure --each
 ";
 
 const REST: &str = "\
@@ -30,9 +34,10 @@ command. All flags of one: kubectl gpustack-ha help COMMAND
 ";
 
 /// Two example argument lists per command.
-const OF_COMMANDS: [(&str, [&str; 2]); 20] = [
+const OF_COMMANDS: [(&str, [&str; 2]); 21] = [
     ("drain-preflight", ["cp-1", "--each"]),
     ("drain-plan", ["-l pool=gpu", "-l pool=gpu -o sh > drain.sh"]),
+    ("rollout-preflight", ["deployment/llm -n ai", "-n ai --with new.yaml"]),
     ("node-failure", ["gpu-1", "--each --max-downtime 10m"]),
     ("verify", ["", "-A"]),
     ("placement", ["", "-A -o wide"]),
@@ -57,6 +62,12 @@ const OF_COMMANDS: [(&str, [&str; 2]); 20] = [
 /// `help COMMAND`.
 const OWN: [&str; 6] = ["filename", "complete", "with", "output", "fail_on", "accept"];
 
+/// The output formats that only some commands have.
+const SPECIAL_FORMATS: [(Format, &[&str]); 2] = [
+    (Format::Sh, &["drain-preflight", "drain-plan"]),
+    (Format::Prometheus, &["drain-preflight", "node-failure", "verify", "stuck"]),
+];
+
 const TEMPLATE: &str =
     "{about-with-newline}\n{before-help}{usage-heading} {usage}\n\n{all-args}{after-help}";
 
@@ -77,11 +88,26 @@ fn on_one_screen(command: Command, parent: &str) -> Command {
         .after_help(format!("{after}{more}"))
         .mut_args(|arg| {
             let own = arg.get_help_heading().is_none() || OWN.contains(&arg.get_id().as_str());
-            one_line(arg.hide_short_help(!own))
+            one_line(with_supported_formats(arg, &name).hide_short_help(!own))
         })
         .mut_subcommands(|below| on_one_screen(below, &format!("{name} ")))
         .disable_help_flag(true)
         .arg(help.help("Print this help"))
+}
+
+/// Hides the values of `-o` that a command rejects. They still parse, so that the command can say
+/// where they apply.
+fn with_supported_formats(arg: Arg, command: &str) -> Arg {
+    if arg.get_value_parser().type_id() != TypeId::of::<Format>() {
+        return arg;
+    }
+    let values = Format::value_variants().iter().filter_map(|format| {
+        let special = SPECIAL_FORMATS.iter().find(|(special, _)| special == format);
+        let rejected = special.is_some_and(|(_, commands)| !commands.contains(&command));
+        Some(format.to_possible_value()?.hide(rejected))
+    });
+    let parser = PossibleValuesParser::new(values).try_map(|name| Format::from_str(&name, false));
+    arg.value_parser(parser)
 }
 
 /// Moves a flag's possible values to its long help, so that its short help fits on one line.
@@ -148,6 +174,14 @@ mod tests {
             let line = format!("\n  {} ", command.get_name());
             assert_eq!(text.matches(&line).count(), 1, "{line:?} in {text}");
         }
+    }
+
+    #[test]
+    fn help_lists_only_the_formats_of_its_command() {
+        let help = |name| command().find_subcommand_mut(name).unwrap().render_long_help();
+        let (plan, stuck) = (help("drain-plan").to_string(), help("stuck").to_string());
+        assert!(plan.contains("- sh: ") && !plan.contains("- prometheus: "), "{plan}");
+        assert!(!stuck.contains("- sh: ") && stuck.contains("- prometheus: "), "{stuck}");
     }
 
     #[test]

@@ -25,6 +25,7 @@ pub mod node_failure;
 pub mod pdb;
 pub mod placement;
 pub mod reading;
+pub mod rollout_preflight;
 pub mod snapshot;
 pub mod stuck;
 pub mod values;
@@ -69,6 +70,8 @@ questions! {
     DrainPreflight(drain_preflight::DrainPreflightArgs),
     /// Plan the order in which to drain nodes
     DrainPlan(drain_plan::DrainPlanArgs),
+    /// Predict whether a rollout finishes, and what goes down
+    RolloutPreflight(rollout_preflight::RolloutPreflightArgs),
     /// Show which drains hang now, why, and how to fix them
     Stuck(stuck::StuckArgs),
     /// Predict what goes down if nodes fail, and for how long

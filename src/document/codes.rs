@@ -135,8 +135,12 @@ codes! {
         starts.";
     SurgePortCollision "surge-port-collision": "A rollout starts a new pod where an old one uses \
         the same host port.";
-    RolloutStalls "rollout-stalls": "A rollout stalls because its new pod fits on no node while \
-        the old ones run.";
+    RolloutStalls "rollout-stalls": "A rollout stalls because a new pod is not created, fits on no \
+        node, or does not start.";
+    RolloutRejected "rollout-rejected": "The API server rejects a change, so its rollout does not \
+        start.";
+    RolloutBreaksSpread "rollout-breaks-spread": "A rollout leaves replicas less evenly spread than \
+        their constraint allows.";
     ToleratesEverything "tolerates-everything": "A component tolerates every taint, including that \
         of a cordon.";
     TaintNotTolerated "taint-not-tolerated": "A component does not tolerate the taint of a node \

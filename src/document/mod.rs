@@ -32,6 +32,7 @@ pub mod placement;
 pub mod plan;
 pub mod preflight;
 pub mod provided;
+pub mod rollout;
 pub mod run;
 pub mod seconds;
 pub mod stuck;

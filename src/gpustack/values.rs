@@ -3,7 +3,7 @@
 //!
 //! Functions return `None` if the chart has no such key.
 
-use crate::cluster::objects::{Deployment, Taint};
+use crate::cluster::objects::{Deployment, Taint, TopologySpreadConstraint, from_json};
 use crate::gpustack::setting::{Home, Setting, Value, map};
 
 use super::components::ComponentId;
@@ -63,6 +63,33 @@ pub fn budget(home: Home, id: ComponentId, min_available: u32) -> Option<String>
 /// only to the worker's constraint.
 pub fn spread(home: Home, id: ComponentId, deployment: &Deployment) -> Option<String> {
     written(home, spread_setting(id, own(deployment)?))
+}
+
+/// Sets a component's spread constraints.
+pub fn spread_constraints(
+    home: Home,
+    id: ComponentId,
+    constraints: &[TopologySpreadConstraint],
+) -> Option<String> {
+    let value = from_json_value(&from_json(&constraints).ok()?)?;
+    written(home, Some(Setting::new(id.info().spread_key?, value)))
+}
+
+fn from_json_value(json: &serde_json::Value) -> Option<Value> {
+    use serde_json::Value as Json;
+    Some(match json {
+        Json::Null => return None,
+        Json::Bool(flag) => Value::Flag(*flag),
+        Json::Number(number) => Value::Count(number.as_u64()?.try_into().ok()?),
+        Json::String(text) => Value::Text(text.clone()),
+        Json::Array(items) => Value::List(items.iter().filter_map(from_json_value).collect()),
+        Json::Object(fields) => Value::Map(
+            fields
+                .iter()
+                .filter_map(|(key, it)| Some((key.clone(), from_json_value(it)?)))
+                .collect(),
+        ),
+    })
 }
 
 /// Builds a label selector from the Deployment's `matchLabels`, if it has any.

@@ -191,7 +191,7 @@ fn infer_deployment(
             replicas: Some(wanted),
             selector: LabelSelector { match_labels: labels.clone(), ..LabelSelector::default() },
             template: PodTemplate {
-                metadata: TemplateMeta { labels: labels.into() },
+                metadata: TemplateMeta { labels: labels.into(), ..TemplateMeta::default() },
                 spec: sets[0].spec.template.spec.clone(),
             },
             ..DeploymentSpec::default()
@@ -332,6 +332,7 @@ fn template_from_pod(pod: &Pod) -> PodTemplate {
     PodTemplate {
         metadata: TemplateMeta {
             labels: without_labels(&pod.metadata.labels, &PER_POD_LABELS).into(),
+            ..TemplateMeta::default()
         },
         spec: pod.spec.clone(),
     }

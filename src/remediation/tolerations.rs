@@ -6,10 +6,9 @@ use std::slice;
 use serde_json::{Value, json};
 
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::{Deployment, Pod, Toleration};
+use crate::cluster::objects::{Deployment, Toleration};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::scheduling::CORDON;
-use crate::kubernetes::surge::{self, Alone, Surge};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::before::Before;
 use crate::simulation::extra_pod::{self, Method};
@@ -77,7 +76,6 @@ pub fn rolled_out(snapshot: Snapshot, workload: &WorkloadKey) -> Result<Snapshot
     let edit = {
         let before = Before::new(&snapshot);
         let (_, kept) = without_cordon(&before, workload).ok_or("its template was not read")?;
-        goes_through(&before, workload, &kept)?;
         what_if::Edit::merged(&snapshot, Kind::Deployment, (namespace, name), &patch(&kept))?
     };
     what_if::react(snapshot, vec![edit], 0)
@@ -86,24 +84,4 @@ pub fn rolled_out(snapshot: Snapshot, workload: &WorkloadKey) -> Result<Snapshot
 fn deployment<'a>(snapshot: &'a Snapshot, workload: &WorkloadKey) -> Option<&'a Deployment> {
     let found = snapshot.deployments.find(&workload.namespace, &workload.name);
     found.filter(|_| workload.kind == "Deployment")
-}
-
-/// Checks that a rollout can replace all pods while keeping at least one Ready.
-fn goes_through(
-    before: &Before<'_>,
-    workload: &WorkloadKey,
-    tolerations: &[Toleration],
-) -> Result<(), String> {
-    let mut new = deployment(before.snapshot(), workload).ok_or("it was not read")?.clone();
-
-    new.spec.template.spec.tolerations = tolerations.to_vec().into();
-
-    let made = before.of_workload(workload);
-    let members = made.iter().flat_map(|made| &made.pods);
-    let siblings: Vec<&Pod> = members.map(|member| before.pod(member.index)).collect();
-    let mut alone = Alone::new(before.snapshot());
-    match surge::surge(&before.placement, &mut alone, &new, &siblings) {
-        Surge::Free => Ok(()),
-        _ => Err("its rollout may stall".to_owned()),
-    }
 }

@@ -42,6 +42,7 @@ pub mod placement;
 pub mod plan_script;
 pub mod preflight;
 pub mod prometheus;
+mod rollout;
 pub mod run;
 mod spans;
 pub mod stuck;

@@ -36,6 +36,7 @@ use crate::document::node_failure::{NodeFailure, NodeFailures};
 use crate::document::placement::Components;
 use crate::document::plan::{FewerReplicas, Way};
 use crate::document::preflight::{DrainPreflight, Span};
+use crate::document::rollout::RolloutPreflight;
 use crate::document::run::{DrainerInfo, DrainerRun, OtherDrainer};
 use crate::document::stuck::StuckNodes;
 use crate::document::values_lint::ValuesLint;
@@ -69,6 +70,7 @@ fn schemas() -> BTreeMap<&'static str, Schema> {
         ("pdb", output::<View<Budgets>>("BudgetStatus", "pdb")),
         ("placement", output::<View<Components>>("Placement", "placement")),
         ("snapshot", document::<SnapshotFile>("Snapshot", SNAPSHOT_DESCRIPTION)),
+        ("rollout-preflight", output::<RolloutPreflight>("RolloutPreflight", "rollout-preflight")),
         ("stuck", output::<StuckNodes>("StuckNodes", "stuck")),
         ("values-lint", output::<ValuesLint>("ValuesLint", "values lint")),
         ("verify", comparable_output::<Verification>("Verification", "verify")),

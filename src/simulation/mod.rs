@@ -31,6 +31,7 @@ pub mod pending;
 mod play;
 pub mod plays;
 mod preempting;
+pub mod rollout;
 pub mod state;
 pub mod successor;
 pub mod trace;

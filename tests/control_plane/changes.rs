@@ -140,7 +140,7 @@ fn without_defaults(value: &Value) -> Value {
             let fields = fields.iter().map(|(key, value)| (key, without_defaults(value)));
             let is_set = |(key, value): &(&String, Value)| {
                 defaults[key] != *value
-                    && *key != "timeAdded"
+                    && !["timeAdded", "digest"].contains(&key.as_str())
                     && !(value == &json!({})
                         && ["strategy", "updateStrategy", "rollingUpdate"].contains(&key.as_str()))
             };

@@ -365,7 +365,7 @@ fn accounts(objects: &[Value]) -> Vec<Value> {
 
 /// Takes out what no rule reads and a rendered chart may state in a way that the API refuses:
 /// `value: 19e5` without quotes is a number.
-fn bare(value: &mut Value) {
+pub fn bare(value: &mut Value) {
     match value {
         Value::Object(fields) => {
             fields.retain(|field, value| {

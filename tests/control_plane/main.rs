@@ -34,6 +34,7 @@ mod real_drainers;
 mod reality;
 mod record;
 mod rights;
+mod rollouts;
 mod scene;
 mod selftest;
 mod sockets;
@@ -72,6 +73,7 @@ fn main() {
         (interrupted::INTERRUPTED, interrupted::play),
         (connection::CONNECTION, connection::play),
         (changes::CHANGES, changes::play),
+        (rollouts::ROLLOUTS, rollouts::play),
         (dry_runs::DRY_RUNS, dry_runs::play),
         (durations::DURATIONS, durations::play),
         (in_cluster::IN_CLUSTER, in_cluster::play),
@@ -114,6 +116,7 @@ fn main() {
         .chain([maintenance::trial(), interrupted::trial(), connection::trial()])
         .chain([changes::trial(), dry_runs::trial(), in_cluster::trial(), plan::trial()])
         .chain(advice::trials())
+        .chain(rollouts::trials())
         .chain(drainers::trials())
         .chain(real_drainers::trials());
     let trials = checks.chain(states).chain(random).collect();

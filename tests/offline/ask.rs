@@ -41,6 +41,7 @@ const COMMANDS: &[&str] = &[
     "drain-plan",
     "stuck",
     "node-failure",
+    "rollout-preflight",
 ];
 
 thread_local! {
@@ -112,6 +113,7 @@ impl Input {
         let answer = match &asked {
             Asked::DrainPreflight(question) => evaluate(question, &connection, snapshot, formats),
             Asked::DrainPlan(question) => evaluate(question, &connection, snapshot, formats),
+            Asked::RolloutPreflight(question) => evaluate(question, &connection, snapshot, formats),
             Asked::Stuck(question) => evaluate(question, &connection, snapshot, formats),
             Asked::NodeFailure(question) => evaluate(question, &connection, snapshot, formats),
             Asked::Verify(question) => evaluate(question, &connection, snapshot, formats),

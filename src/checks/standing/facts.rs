@@ -17,10 +17,10 @@ use crate::kubernetes::called::{self, Answering, Called, CalledKind};
 use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::leases::{self, Holder};
 use crate::kubernetes::scheduling::{self, Decision, NodeChoice, Placement};
-use crate::kubernetes::surge::{self, Surge};
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
 use super::budgets::Budgets;
+use super::rollout::{self, NextRollout};
 
 /// The data that all standing checks share. Expensive parts are computed on first use.
 #[derive(Debug)]
@@ -41,8 +41,8 @@ pub struct Facts<'a> {
     pub called: Vec<(Called<'a>, Answering<'a>)>,
     /// Cached assignment of pods to nodes.
     placement: OnceCell<Placement<'a>>,
-    /// Cached rollout prediction for each Deployment, by namespace and name.
-    surges: OnceCell<BTreeMap<(&'a str, &'a str), Surge>>,
+    /// Cached predictions of the next rollouts.
+    rollouts: OnceCell<BTreeMap<WorkloadKey, NextRollout>>,
     /// Cached evaluation of the PDBs.
     budgets: OnceCell<Budgets<'a>>,
     /// Cache for `suitable`, keyed by the pod's node constraints.
@@ -127,7 +127,7 @@ impl<'a> Facts<'a> {
             only: None,
             called,
             placement: OnceCell::new(),
-            surges: OnceCell::new(),
+            rollouts: OnceCell::new(),
             budgets: OnceCell::new(),
             suitable: RefCell::default(),
         }
@@ -144,24 +144,9 @@ impl<'a> Facts<'a> {
         self.budgets.get_or_init(|| Budgets::new(self))
     }
 
-    /// Predicts whether a rollout of the Deployment can start its first new pods.
-    pub fn surge(&self, deployment: &'a Deployment) -> &Surge {
-        fn key(deployment: &Deployment) -> (&str, &str) {
-            (&deployment.metadata.namespace, &deployment.metadata.name)
-        }
-        let surges = self.surges.get_or_init(|| {
-            let deployments = self
-                .workloads
-                .iter()
-                .filter_map(|workload| Some((workload.deployment?, &workload.pods)));
-            let mut alone = surge::Alone::new(self.snapshot);
-            let mut surge =
-                |deployment, pods| surge::surge(self.placement(), &mut alone, deployment, pods);
-            deployments
-                .map(|(deployment, pods)| (key(deployment), surge(deployment, pods)))
-                .collect()
-        });
-        surges.get(&key(deployment)).unwrap_or(&Surge::Free)
+    /// Predicts the next rollout of each workload that may stall or break its spread.
+    pub fn rollouts(&self) -> &BTreeMap<WorkloadKey, NextRollout> {
+        self.rollouts.get_or_init(|| rollout::predict(self))
     }
 
     /// Returns the current assignment of pods to nodes.

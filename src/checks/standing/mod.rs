@@ -57,6 +57,7 @@ pub const CHECKS: &[(&[Topic], Check)] = &[
     (&[Placement], rollout::recreate),
     (&[Placement], rollout::surge_port),
     (&[Placement], rollout::stalls),
+    (&[Placement], rollout::breaks_spread),
     (&[Placement], taints::everything),
     (&[Placement], taints::not_tolerated),
     (&[Placement], serving::single_endpoint),

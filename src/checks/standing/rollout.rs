@@ -1,19 +1,110 @@
-//! Rollout checks: `strategy-recreate`, `surge-port-collision`, `rollout-stalls`.
+//! Rollout checks: `strategy-recreate`, `surge-port-collision`, `rollout-stalls`,
+//! `rollout-breaks-spread`. All but the first simulate a restart of each workload.
 
 use std::collections::BTreeMap;
 
-use crate::checks::{count, finding, listed, object};
+use crate::checks::rollout::crowding;
+use crate::checks::rollout::fixes::{self, Fix, Patch};
+use crate::checks::{count, finding, object};
 use crate::cluster::objects::{Deployment, Pod};
+use crate::document::action::Command;
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::gpustack::components::{ComponentId, Loss};
 use crate::gpustack::values;
-use crate::kubernetes::host_ports;
-use crate::kubernetes::surge::{self, Surge};
-use crate::kubernetes::workloads::replica_set;
+use crate::kubernetes::scheduling::Placement;
+use crate::kubernetes::workloads::{WorkloadKey, replica_set};
+use crate::kubernetes::{host_ports, surge};
+use crate::simulation::rollout::{self, Predicted, Rollout, Simulator, Stall};
 
 use super::facts::{Facts, Workload};
-use super::{about, at_risk, remedy, spread};
+use super::{about, remedy, spread};
+
+/// The predicted restart of a workload.
+#[derive(Debug)]
+pub struct NextRollout {
+    rollout: Rollout,
+    predicted: Predicted,
+    /// The stall, if the old pods cause it. A pod that cannot run at all is no rollout problem.
+    stall: Option<Stall>,
+    fix: Option<Fix>,
+    /// Whether `matchLabelKeys` repairs a spread that the rollout breaks.
+    needs_label_keys: bool,
+    /// Why it is not known whether the new pods find their host ports free.
+    pub ports_unknown: Option<String>,
+}
+
+/// Simulates a restart of each Deployment and DaemonSet that starts new pods beside the old ones,
+/// or has a spread to lose.
+pub(super) fn predict(facts: &Facts<'_>) -> BTreeMap<WorkloadKey, NextRollout> {
+    let deployments = facts.workloads.iter().filter_map(|workload| workload.deployment);
+    let sets = facts.daemon_sets().filter(|set| set.status.desired_number_scheduled > 0);
+    let workloads = (deployments.cloned().map(rollout::Workload::Deployment))
+        .chain(sets.cloned().map(rollout::Workload::DaemonSet));
+    let mut simulators = BTreeMap::new();
+    let mut predictions = BTreeMap::new();
+    for workload in workloads.filter(|it| it.surges() || fixes::has_mixed_spread(it)) {
+        let key = workload.key();
+        let has_ports = !host_ports::bound(&workload.template().spec).is_empty();
+        // Without -A, the pods of other namespaces are read only to find ports.
+        let only = (!facts.all && !has_ports).then(|| key.namespace.clone());
+        let simulator =
+            simulators.entry(only).or_insert_with_key(|only| simulator(facts, only.as_deref()));
+        let rollout = Rollout::update(Some(workload.clone()), workload);
+        // A rollout that is stuck now has a Pending pod, whatever the simulation says.
+        let is_waiting = simulator.pods_of(&key).iter().any(|pod| pod.node().is_none());
+        if is_waiting || !simulator.is_roomy(&rollout) {
+            predictions
+                .extend(predict_one(facts, simulator, rollout, has_ports).map(|it| (key, it)));
+        }
+    }
+    predictions
+}
+
+fn simulator<'a>(facts: &Facts<'a>, namespace: Option<&str>) -> Simulator<'a> {
+    let Some(namespace) = namespace else { return Simulator::room_only(facts.placement().clone()) };
+    let mut placement = Placement::vacant(facts.snapshot);
+    placement.bind_namespace(namespace);
+    Simulator::room_only(placement)
+}
+
+fn predict_one(
+    facts: &Facts<'_>,
+    simulator: &Simulator<'_>,
+    rollout: Rollout,
+    has_ports: bool,
+) -> Option<NextRollout> {
+    let rollouts = std::slice::from_ref(&rollout);
+    let prediction = simulator.predict(rollouts);
+    let predicted = prediction.rollouts.first()?;
+    let surges = rollout.workload.surges();
+    let is_deployment = matches!(rollout.workload, rollout::Workload::Deployment(_));
+    let unread = facts.placement().nodes_known().and_then(|()| facts.placement().pods_known());
+    let unknown = (unread.err().map(|missing| format!("who has which port: {missing}")))
+        .or_else(|| prediction.gaps.iter().find(|gap| gap.decisive).map(|gap| gap.why.clone()));
+    let ports_unknown =
+        unknown.filter(|_| has_ports && surges && is_deployment && predicted.replicas > 0);
+    let stall = predicted.worst.stall.clone().filter(|stall| match stall {
+        Stall::HostPort { .. } => surges && ports_unknown.is_none(),
+        Stall::NoNode { old_pods_block, .. } => surges && *old_pods_block,
+        Stall::Quota(_) | Stall::Volume { .. } => surges && facts.all,
+        _ => false,
+    });
+    let fix = stall
+        .as_ref()
+        .and_then(|_| fixes::for_stalls(simulator, rollouts, &prediction.rollouts).remove(&0));
+    let needs_label_keys = predicted.breaks_spread.is_some()
+        && facts.placement().nodes_known().is_ok()
+        && fixes::keeps_spread_by_revision(simulator, rollouts, 0);
+    Some(NextRollout {
+        predicted: predicted.clone(),
+        rollout,
+        stall,
+        fix,
+        needs_label_keys,
+        ports_unknown,
+    })
+}
 
 /// Returns whether a rollout may stop every replica before a new one is Ready.
 pub fn stops_all(workload: &Workload<'_>) -> bool {
@@ -91,149 +182,109 @@ pub fn recreate(facts: &Facts<'_>) -> Vec<Finding> {
 
 /// Reports rollouts whose new pods would find their host port in use.
 pub fn surge_port(facts: &Facts<'_>) -> Vec<Finding> {
-    let mut found = beside_themselves(facts);
-    for workload in &facts.workloads {
-        let Some(deployment) = workload.deployment else { continue };
-        let Surge::Collides(collision) = facts.surge(deployment) else {
-            continue;
-        };
-        let fate = if collision.crashes { "crash-loops" } else { "stays Pending" };
-        let port =
-            collision.taken.first().map(|taken| taken.port.port.to_string()).unwrap_or_default();
-        let mut item = at_risk(
-            workload,
-            Code::SurgePortCollision,
-            format!(
-                "a rollout of {} {}: host port {port} is in use, so the new pod {fate}",
-                workload.key.name,
-                if collision.certain { "stalls" } else { "may stall" }
-            ),
+    let mut found = Vec::new();
+    for (key, next) in facts.rollouts() {
+        let Some(stall @ Stall::HostPort { .. }) = &next.stall else { continue };
+        let workload = facts.workloads.iter().find(|workload| workload.key == *key);
+        let values_key = workload.and_then(|it| {
+            it.values_key(facts, |home, id, _| values::strategy(home, id, "Recreate"))
+        });
+        found.push(
+            stall_finding(Code::SurgePortCollision, key, next, stall)
+                .so("the rollout, and with it the upgrade, does not finish on its own")
+                .fix(stall_remedy(facts, next).values_key(values_key)),
         );
-        item.certainty = if collision.certain { Certainty::Certain } else { Certainty::Possible };
-        item.evidence = collision
-            .taken
-            .iter()
-            .map(|taken| {
-                let who = if taken.pod.is_empty() { "another new pod" } else { &taken.pod };
-                format!("{}: {who} binds {} ({})", taken.node, taken.port.port, taken.port.from)
-            })
-            .collect();
-        item.consequence =
-            "the rollout, and with it the upgrade, does not finish on its own".to_owned();
-        let key = workload.values_key(facts, |home, id, _| values::strategy(home, id, "Recreate"));
-        item.remedy = remedy(
-            old_pod_first(workload),
-            Some(make_room(facts, &workload.reference(), &workload.key.namespace, "strategy")),
-            key,
-        );
-        found.push(item);
     }
     found
 }
 
-/// Reports DaemonSets whose update starts a new pod while the old one still holds the host port.
-fn beside_themselves(facts: &Facts<'_>) -> Vec<Finding> {
-    let running = facts.daemon_sets().filter(|set| set.status.desired_number_scheduled > 0);
-    running
-        .filter_map(|set| {
-            let fate = if surge::beside_itself(set)? { "crash-loops" } else { "stays Pending" };
-            let (name, namespace) = (&set.metadata.name, &set.metadata.namespace);
-            let item = finding(
-                Code::SurgePortCollision,
-                Severity::AtRisk,
-                Certainty::Certain,
-                object("DaemonSet", namespace, name),
-                format!(
-                    "an update of {name} stalls: the old pod has the host port, so the new one \
-                        {fate}"
-                ),
-            );
-            let ports = host_ports::bound(&set.spec.template.spec);
-            Some(
-                item.shown_by(
-                    ports
-                        .iter()
-                        .map(|port| format!("binds {} ({})", port.port, port.from))
-                        .collect(),
-                )
-                .fact("updateStrategy.rollingUpdate.maxSurge is above zero")
-                .so("the update does not finish on its own")
-                .fix(remedy(
-                    "let the update stop the old pod first:",
-                    Some(make_room(
-                        facts,
-                        &format!("daemonset/{name}"),
-                        namespace,
-                        "updateStrategy",
-                    )),
-                    None,
-                )),
-            )
-        })
-        .collect()
+fn stall_finding(code: Code, key: &WorkloadKey, next: &NextRollout, stall: &Stall) -> Finding {
+    let certainty = next.predicted.stalls.certainty().unwrap_or(Certainty::Certain);
+    let verb = if certainty == Certainty::Certain { "stalls" } else { "may stall" };
+    let message = format!("a rollout of {} {verb}: {stall}", key.name);
+    finding(
+        code,
+        Severity::AtRisk,
+        certainty,
+        object(&key.kind, &key.namespace, &key.name),
+        message,
+    )
+    .shown_by(stall.evidence())
 }
 
-fn old_pod_first(workload: &Workload<'_>) -> &'static str {
-    match workload.desired {
-        Some(1) => "add a node, or accept an outage in each rollout and stop the only pod first:",
+fn stall_remedy(facts: &Facts<'_>, next: &NextRollout) -> Remedy {
+    let Some(fix) = &next.fix else { return Remedy::new("add a node, or free room on one") };
+    let text = match fix.patch {
+        Patch::SpreadByRevision => "let its spread count only the pods of one revision:",
+        Patch::Recreate => {
+            "add a node, or accept an outage in each rollout and stop all old pods first:"
+        }
+        _ if next.predicted.replicas == 1 => {
+            "add a node, or accept an outage in each rollout and stop the only pod first:"
+        }
         _ => "let the rollout stop an old pod before it starts a new one, or add a node:",
-    }
+    };
+    Remedy::new(text).command(Command::new(facts.kubectl, fix.action.clone()).to_string())
 }
 
-/// Builds the patch command that makes a rollout stop an old pod first. `strategy` is the name of
-/// the kind's rollout strategy field.
-fn make_room(facts: &Facts<'_>, workload: &str, namespace: &str, strategy: &str) -> String {
-    let patch = format!(
-        r#"{{"spec":{{"{strategy}":{{"rollingUpdate":{{"maxSurge":0,"maxUnavailable":1}}}}}}}}"#
-    );
-    facts.kubectl.line(["patch", workload, "-n", namespace, "--type=merge", "-p", &patch])
-}
-
-/// Reports rollouts that deadlock: the new pod does not fit until an old one stops, and no old pod
+/// Reports rollouts that deadlock: the new pod does not start until an old one stops, and no old pod
 /// stops until the new one is Ready.
 pub fn stalls(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
-    for workload in &facts.workloads {
-        let Some(deployment) = workload.deployment else { continue };
-        let evidence = match facts.surge(deployment) {
-            Surge::Stalls(refusals) => by_reason(refusals),
+    for (key, next) in facts.rollouts() {
+        let workload = facts.workloads.iter().find(|workload| workload.key == *key);
+        let mut item = match &next.stall {
             // Already reported as `surge-port-collision`.
-            Surge::Collides(_) => continue,
-            Surge::Free | Surge::Unknown(_) => match homeless(facts, workload, deployment) {
-                Some(why) => vec![why],
-                None => continue,
-            },
+            Some(Stall::HostPort { .. }) => continue,
+            Some(stall) => {
+                stall_finding(Code::RolloutStalls, key, next, stall).fix(stall_remedy(facts, next))
+            }
+            None => {
+                let Some(why) = workload.and_then(|it| homeless(facts, it, it.deployment?)) else {
+                    continue;
+                };
+                let stall = Stall::NoNode { refusals: BTreeMap::new(), old_pods_block: true };
+                let action = Patch::StopFirst(1).action(&next.rollout.workload);
+                stall_finding(Code::RolloutStalls, key, next, &stall).fact(why).fix(
+                    Remedy::new("add a node, or let the rollout stop an old pod before it starts a new one:")
+                        .command(Command::new(facts.kubectl, action).to_string()),
+                )
+            }
         };
-        let name = &workload.key.name;
-        let item = at_risk(
-            workload,
-            Code::RolloutStalls,
-            format!(
-                "a rollout of {name} stalls: no node has room for a new pod while the old \
-                ones run"
-            ),
-        )
-        .shown_by(evidence)
-        .fact("maxUnavailable 0: no old pod stops before a new one is Ready")
-        .so("the new pod stays Pending. The old ones keep running, and the \
-            upgrade does not finish on its own")
-        .fix(remedy(
-            old_pod_first(workload),
-            Some(make_room(facts, &workload.reference(), &workload.key.namespace, "strategy")),
-            None,
-        ));
-        found.push(item);
+        if matches!(next.predicted.strategy, rollout::Strategy::Rolling { unavailable: 0, .. }) {
+            item = item.fact("maxUnavailable 0: no old pod stops before a new one is Ready");
+        }
+        found.push(item.so("the new pod does not start. The old ones keep running, and the upgrade does not finish on its own"));
     }
     found
 }
 
-/// Groups nodes by their reason for rejecting a pod, with one line per reason.
-fn by_reason(refusals: &[(String, String)]) -> Vec<String> {
-    let mut nodes: BTreeMap<&str, Vec<String>> = BTreeMap::new();
-    for (node, why) in refusals {
-        nodes.entry(why).or_default().push(node.clone());
+/// Reports hard spread constraints that the next rollout can break.
+pub fn breaks_spread(facts: &Facts<'_>) -> Vec<Finding> {
+    let mut found = Vec::new();
+    for workload in &facts.workloads {
+        let next = facts.rollouts().get(&workload.key).filter(|it| it.needs_label_keys);
+        let Some((next, (_, counts))) =
+            next.and_then(|it| Some((it, it.predicted.breaks_spread.as_ref()?)))
+        else {
+            continue;
+        };
+        let crowding =
+            crowding(&workload.key.name, next.predicted.replicas, counts, Certainty::Possible);
+        let message = format!("without matchLabelKeys, {crowding} after a rollout");
+        let action = Patch::SpreadByRevision.action(&next.rollout.workload);
+        let mut item = about(workload, Code::RolloutBreaksSpread, Severity::Info, message)
+            .fact(format!("its spread over {} counts old and new pods together", counts.topology_key))
+            .so("the scheduler moves no running pod, so they stay there and fail together")
+            .fix(remedy(
+                "add matchLabelKeys: [pod-template-hash] to its spread. The command starts a rollout:",
+                Some(Command::new(facts.kubectl, action).to_string()),
+                workload.values_key(facts, |home, id, _| values::spread_constraints(home, id, &fixes::spread_by_revision(&next.rollout.workload))),
+            ));
+        item.certainty = Certainty::Possible;
+        found.push(item);
     }
-    nodes.into_iter().map(|(why, nodes)| format!("{}: {why}", listed(&nodes))).collect()
+    found
 }
 
 /// Returns the scheduler's message for an unscheduled surge pod of a rollout that is in progress

@@ -203,6 +203,7 @@ impl Frame {
             self.cluster.server_version.map(|git_version| ServerVersion { git_version });
         snapshot.control_plane_endpoint = self.cluster.control_plane_endpoint;
         snapshot.observed_at = self.observed_at;
+        snapshot.objects.forget_computed_digests();
         for part in &self.read {
             if let Some(kind) = part.kind() {
                 snapshot.objects.cover(kind, part.scope(), Ok(()));

@@ -1,6 +1,7 @@
 //! Extracts the few facts that the rules need from `metadata.managedFields`
 //! (`k8s.io/apimachinery/pkg/apis/meta/v1/types.go`).
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use compact_str::CompactString;
@@ -25,6 +26,7 @@ pub struct ManagedFields(Option<Box<Kept>>);
 struct Kept {
     removed: Option<u8>,
     cordon: Option<Cordon>,
+    edited: Option<BTreeSet<String>>,
 }
 
 /// The field manager that set `spec.unschedulable`, and when it did.
@@ -39,6 +41,12 @@ impl ManagedFields {
     /// Returns the removed API version that a manager still uses, if any.
     pub fn removed(&self) -> Option<&'static str> {
         REMOVED.get(usize::from(self.0.as_ref()?.removed?)).copied()
+    }
+
+    /// Returns the fields of a workload's pod spec, and `strategy`, that others
+    /// than its creator have set. `None` if that is not known.
+    pub fn edited_fields(&self) -> Option<&BTreeSet<String>> {
+        self.0.as_ref()?.edited.as_ref()
     }
 
     /// Returns who cordoned the node and when, if that is recorded.
@@ -62,7 +70,7 @@ struct Entry {
     fields: Fields,
 }
 
-/// An entry's `fieldsV1`, reduced to whether it includes `spec.unschedulable`.
+/// An entry's `fieldsV1`, reduced to the fields that a rule reads.
 #[derive(Default, PartialEq, Deserialize, Serialize)]
 #[serde(default)]
 struct Fields {
@@ -75,12 +83,55 @@ struct Fields {
 struct SpecFields {
     #[serde(rename = "f:unschedulable", skip_serializing_if = "Option::is_none")]
     unschedulable: Option<Nothing>,
+    #[serde(rename = "f:selector", skip_serializing_if = "Option::is_none")]
+    selector: Option<Nothing>,
+    #[serde(
+        rename = "f:strategy",
+        alias = "f:updateStrategy",
+        skip_serializing_if = "Option::is_none"
+    )]
+    strategy: Option<Nothing>,
+    #[serde(rename = "f:template", skip_serializing_if = "Option::is_none")]
+    template: Option<TemplateFields>,
+}
+
+#[derive(Default, PartialEq, Deserialize, Serialize)]
+#[serde(default)]
+struct TemplateFields {
+    #[serde(rename = "f:spec", deserialize_with = "nullable")]
+    spec: BTreeMap<String, Nothing>,
+}
+
+/// Returns the fields of a workload that were set by managers who do not own its selector.
+fn edited_fields(entries: &[Entry]) -> Option<BTreeSet<String>> {
+    let specs = || entries.iter().map(|entry| &entry.fields.spec);
+    specs().find(|spec| spec.selector.is_some() && spec.template.is_some())?;
+    let mut fields = BTreeSet::new();
+    for spec in specs().filter(|spec| spec.selector.is_none()) {
+        let keys = spec.template.iter().flat_map(|template| template.spec.keys());
+        fields.extend(keys.filter_map(|key| key.strip_prefix("f:")).map(str::to_owned));
+        fields.extend(spec.strategy.as_ref().map(|_| "strategy".to_owned()));
+    }
+    Some(fields)
+}
+
+/// Returns entries from which [`edited_fields`] reads the same fields.
+fn template_entries(edited: &BTreeSet<String>) -> impl Iterator<Item = Entry> {
+    let spec = edited.iter().map(|field| (format!("f:{field}"), Nothing {})).collect();
+    let creator = SpecFields {
+        selector: Some(Nothing {}),
+        template: Some(TemplateFields::default()),
+        ..SpecFields::default()
+    };
+    let editors = SpecFields { template: Some(TemplateFields { spec }), ..SpecFields::default() };
+    let entry = |spec| Entry { fields: Fields { spec }, ..Entry::default() };
+    std::iter::once(creator).chain((!edited.is_empty()).then_some(editors)).map(entry)
 }
 
 #[derive(PartialEq, Deserialize, Serialize)]
 struct Nothing {}
 
-/// The entries that use an `autoscaling` API version or own `spec.unschedulable`.
+/// The entries that use an `autoscaling` API version or own a field that a rule reads.
 #[derive(Default)]
 struct Entries(Vec<Entry>);
 
@@ -99,7 +150,7 @@ impl<'de> Deserialize<'de> for Entries {
                 let mut entries = Vec::new();
                 while let Some(entry) = all.next_element::<Entry>()? {
                     if entry.api_version.starts_with("autoscaling/")
-                        || entry.fields.spec.unschedulable.is_some()
+                        || entry.fields.spec != SpecFields::default()
                     {
                         entries.push(entry);
                     }
@@ -125,7 +176,7 @@ impl<'de> Deserialize<'de> for ManagedFields {
         let cordon = cordons
             .max_by_key(|entry| entry.time)
             .map(|entry| Cordon { manager: entry.manager.clone(), time: entry.time });
-        let kept = Kept { removed, cordon };
+        let kept = Kept { removed, cordon, edited: edited_fields(&entries) };
         Ok(Self((kept != Kept::default()).then(|| Box::new(kept))))
     }
 }
@@ -138,9 +189,16 @@ impl Serialize for ManagedFields {
             manager: cordon.manager.clone(),
             api_version: "v1".into(),
             time: cordon.time,
-            fields: Fields { spec: SpecFields { unschedulable: Some(Nothing {}) } },
+            fields: Fields {
+                spec: SpecFields { unschedulable: Some(Nothing {}), ..SpecFields::default() },
+            },
         });
-        serializer.collect_seq(removed.into_iter().chain(cordon))
+        serializer.collect_seq(
+            removed
+                .into_iter()
+                .chain(cordon)
+                .chain(self.edited_fields().into_iter().flat_map(template_entries)),
+        )
     }
 }
 

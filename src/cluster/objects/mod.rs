@@ -24,6 +24,7 @@ mod services;
 mod slim;
 mod start_times;
 mod storage;
+mod template_digest;
 mod volumes;
 mod workloads;
 
@@ -41,7 +42,7 @@ pub use creation::*;
 pub use devices::*;
 pub use environment::Environment;
 pub use leases::*;
-pub use managed::Cordon;
+pub use managed::{Cordon, ManagedFields};
 pub use meta::*;
 pub use nodes::*;
 pub use pod_spec::*;
@@ -49,6 +50,7 @@ pub use pods::*;
 pub use services::*;
 pub use start_times::*;
 pub use storage::*;
+pub use template_digest::{DigestedTemplate, TemplateDigest};
 pub use volumes::*;
 pub use workloads::*;
 

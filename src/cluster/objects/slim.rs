@@ -126,12 +126,12 @@ impl Visitor<'_> for PlaceAmong {
 }
 
 /// Reads the next value of `map` into `field`. A `null` leaves the field unchanged.
-pub fn read<'de, A: MapAccess<'de>, T: Deserialize<'de>>(
+pub fn read<'de, A: MapAccess<'de>, V: Deserialize<'de> + Into<T>, T>(
     map: &mut A,
     field: &mut T,
 ) -> Result<(), A::Error> {
-    if let Some(value) = map.next_value()? {
-        *field = value;
+    if let Some(value) = map.next_value::<Option<V>>()? {
+        *field = value.into();
     }
     Ok(())
 }
@@ -170,12 +170,12 @@ impl CamelCase {
 }
 
 /// Declares object types whose fields are all optional and accept `null`. A field's key is its name
-/// in camelCase, unless `as "key"` overrides it.
+/// in camelCase, unless `as "key"` overrides it. With `via Type`, it is read as that type.
 ///
 /// serde's derive generates two types for each field that accepts `null` and instantiates them for
 /// each format, which makes the build slow.
 macro_rules! slim {
-    ($($(#[$meta:meta])* struct $name:ident { $($(#[$doc:meta])* $field:ident $(as $key:literal)? : $ty:ty,)* })*) => {$(
+    ($($(#[$meta:meta])* struct $name:ident { $($(#[$doc:meta])* $field:ident $(as $key:literal)? $(via $via:ident)? : $ty:ty,)* })*) => {$(
         $(#[$meta])*
         #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
         pub struct $name { $($(#[$doc])* pub $field: $ty,)* }
@@ -193,7 +193,7 @@ macro_rules! slim {
                 const KEYS: &[&str] = &[$(CamelCase::of([$($key,)? stringify!($field)][0]).as_str(),)*];
 
                 fn read<'de, A: serde::de::MapAccess<'de>>(&mut self, place: usize, map: &mut A) -> Result<(), A::Error> {
-                    match FIELDS[place] { $(Field::$field => slim::read(map, &mut self.$field),)* }
+                    match FIELDS[place] { $(Field::$field => slim::read::<A, slim::first_type!($($via,)? $ty), _>(map, &mut self.$field),)* }
                 }
             }
 
@@ -213,4 +213,11 @@ macro_rules! slim {
         };
     )*};
 }
-pub(crate) use {map_only, slim};
+
+/// Expands to the first of its types.
+macro_rules! first_type {
+    ($first:ty $(, $rest:ty)?) => {
+        $first
+    };
+}
+pub(crate) use {first_type, map_only, slim};

@@ -4,14 +4,16 @@ use crate::cluster::shared::Shared;
 
 use super::slim::slim;
 use super::{
-    Condition, IntOrPercent, LabelSelector, Meta, PersistentVolumeClaimSpec, PodSpec,
-    SelectorOperator, StringMap,
+    Condition, DigestedTemplate, IntOrPercent, LabelSelector, Meta, PersistentVolumeClaimSpec,
+    PodSpec, SelectorOperator, StringMap, TemplateDigest,
 };
 
 slim! {
     /// The metadata of a pod template.
     struct TemplateMeta {
         labels: Shared<StringMap>,
+        /// Not a field of the API: a checksum of what is dropped from a workload's template.
+        digest: TemplateDigest,
     }
 
     /// A pod template.
@@ -32,7 +34,7 @@ slim! {
         /// Desired replicas; absent means 1.
         replicas: Option<i64>,
         selector: LabelSelector,
-        template: PodTemplate,
+        template via DigestedTemplate: PodTemplate,
         strategy: Shared<DeploymentStrategy>,
         /// Whether rollouts are paused.
         paused: bool,
@@ -94,7 +96,9 @@ slim! {
     struct StatefulSetSpec {
         /// Desired replicas; absent means 1.
         replicas: Option<i64>,
-        template: PodTemplate,
+        selector: LabelSelector,
+        service_name: String,
+        template via DigestedTemplate: PodTemplate,
         /// `OrderedReady` (also when empty) or `Parallel`.
         pod_management_policy: String,
         /// Templates of the claims that are created for each pod.
@@ -143,7 +147,8 @@ slim! {
 
     /// The spec of a DaemonSet.
     struct DaemonSetSpec {
-        template: PodTemplate,
+        selector: LabelSelector,
+        template via DigestedTemplate: PodTemplate,
         /// `RollingUpdate` (also when empty) or `OnDelete`.
         update_strategy: DeploymentStrategy,
     }

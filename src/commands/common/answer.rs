@@ -69,6 +69,9 @@ pub trait Question {
     /// Whether the command shows the cluster's other workloads if it finds no installation.
     const FALLS_BACK: bool = false;
 
+    /// Whether the command applies `--with` itself, because the changes are what it assesses.
+    const APPLIES_CHANGES: bool = false;
+
     /// Returns the shared flags.
     fn given(&self) -> Given<'_>;
 
@@ -114,6 +117,20 @@ pub trait Question {
         found: &Found<'_>,
         request: &Request,
     ) -> Result<(Self::Document, Verdict), Failure>;
+
+    /// Like [`Self::assess`], for a command that needs the namespace of the kubeconfig context.
+    ///
+    /// # Errors
+    /// Same as [`Self::assess`].
+    fn assess_in_context(
+        &self,
+        snapshot: &Snapshot,
+        found: &Found<'_>,
+        request: &Request,
+        _connection: &ConnectionFlags,
+    ) -> Result<(Self::Document, Verdict), Failure> {
+        self.assess(snapshot, found, request)
+    }
 }
 
 /// Runs a read-only command and returns the exit code.
@@ -267,7 +284,7 @@ pub fn assess<Q: Question>(
         inference::assume(&mut snapshot);
     }
     let mut judge = |snapshot: &Snapshot| judge(question, snapshot, connection, request, chosen);
-    let (document, verdict) = match with.is_empty() {
+    let (document, verdict) = match with.is_empty() || Q::APPLIES_CHANGES {
         true => judge(&snapshot)?,
         false => with::evaluate(&snapshot, with, connection, Q::FORETELLS, judge)?,
     };
@@ -309,7 +326,7 @@ fn judge<Q: Question>(
         }
     }
     let _working = Progress::new("checking the cluster", Instant::now());
-    question.assess(snapshot, &found, &request)
+    question.assess_in_context(snapshot, &found, request, connection)
 }
 
 /// Returns whether anything shows that the namespace exists. A mistyped one must not pass a gate.

@@ -14,4 +14,4 @@ pub mod output;
 pub mod rights;
 pub mod since;
 pub mod watch;
-mod with;
+pub mod with;

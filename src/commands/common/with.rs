@@ -27,6 +27,12 @@ pub(super) fn check_stdin(source: &SourceFlags, changes: &[String]) -> Result<()
     }
 }
 
+/// Returns what kubectl would take from the user's shell.
+pub fn invocation(snapshot: &Snapshot, connection: &ConnectionFlags) -> Invocation {
+    let namespace = context_namespace(snapshot, connection, &Environment::of_process());
+    Invocation::new(namespace, connection.namespace.clone())
+}
+
 /// Evaluates the changed cluster. With `predicts_drain`, the verdict is safe only if it is safe for
 /// every seed, because pod placement is random.
 pub(super) fn evaluate<D>(
@@ -36,8 +42,7 @@ pub(super) fn evaluate<D>(
     predicts_drain: bool,
     mut evaluate: impl FnMut(&Snapshot) -> Result<(D, Verdict), Failure>,
 ) -> Result<(D, Verdict), Failure> {
-    let namespace = context_namespace(snapshot, connection, &Environment::of_process());
-    let invocation = Invocation::new(namespace, connection.namespace.clone());
+    let invocation = invocation(snapshot, connection);
     let changed = |seed| {
         invocation.apply(snapshot.clone(), changes, seed).map_err(|why| Failure::usage(why, None))
     };

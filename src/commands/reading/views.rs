@@ -14,6 +14,11 @@ use crate::kubernetes::{host_ports, surge};
 
 use crate::commands::reading::{account, begin, control_plane, one_namespace, parts};
 
+/// The kinds that can stall a rollout, besides nodes and pods. They are read only if all workloads
+/// are checked.
+const ROLLOUT_LIMITS: [Kind; 4] =
+    [Kind::ResourceQuota, Kind::PersistentVolumeClaim, Kind::PersistentVolume, Kind::CsiDriver];
+
 /// The objects that a status command needs.
 #[derive(Clone, Copy, Debug)]
 pub struct Wanted {
@@ -30,12 +35,19 @@ pub struct Wanted {
 }
 
 impl Wanted {
+    /// Returns the kinds to list cluster-wide if all workloads are checked.
+    fn of_all_workloads(&self) -> impl Iterator<Item = Kind> {
+        let limits = ROLLOUT_LIMITS.into_iter().filter(|_| self.ports);
+        self.namespaced.iter().copied().chain(limits)
+    }
+
     /// Returns the RBAC permissions needed to read these objects.
     pub fn rights(&self) -> Rights {
         let kinds = self.cluster.iter().chain(self.namespaced).copied();
         Rights {
             kinds: kinds
                 .chain([Kind::Deployment])
+                .chain(self.of_all_workloads().filter(|_| self.all || self.cluster_too))
                 .chain(
                     self.cluster_too
                         .then_some([Kind::EndpointSlice, Kind::EtcdMember])
@@ -64,7 +76,7 @@ pub async fn read(
         wanted.cluster.iter().map(|kind| (*kind, Scope::Cluster)).collect();
     first.push((Kind::Deployment, Scope::Cluster));
     if wanted.all {
-        first.extend(wanted.namespaced.iter().map(|kind| (*kind, Scope::Cluster)));
+        first.extend(wanted.of_all_workloads().map(|kind| (kind, Scope::Cluster)));
     }
     if wanted.cluster_too {
         first.extend(control_plane::first());
@@ -87,7 +99,7 @@ pub async fn read(
     let found = install::find(&snapshot, release, namespace_of(&snapshot, connection).as_deref());
     // Without GPUStack, the answer is about all workloads.
     if !wanted.all && matches!(found, Found::None) && connection.namespace.is_none() {
-        let all: Vec<_> = wanted.namespaced.iter().map(|kind| (*kind, Scope::Cluster)).collect();
+        let all: Vec<_> = wanted.of_all_workloads().map(|kind| (kind, Scope::Cluster)).collect();
         reader.read(&all, &mut snapshot).await?;
         account(&reader);
         return Ok(snapshot);

@@ -5,7 +5,7 @@
 use super::{Decision, NodeState, Plugin};
 use crate::cluster::objects::{Container, PodSpec};
 
-const PLUGIN: Plugin = Plugin::new("NodePorts");
+pub(crate) const PLUGIN: Plugin = Plugin::new("NodePorts");
 
 /// A host port as the scheduler sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -15,6 +15,8 @@ use serde_saphyr::options::DuplicateKeyPolicy;
 
 use crate::values::source::Source;
 
+use super::edit::text;
+
 /// The path that means standard input.
 pub(super) const STDIN: &str = "-";
 
@@ -61,6 +63,11 @@ impl Inputs {
     }
 }
 
+/// Returns whether a change is a path, rather than a command.
+pub(super) fn is_path(change: &str) -> bool {
+    change == STDIN || Path::new(change).exists()
+}
+
 /// Returns how a path is called in messages.
 pub(super) fn name(path: &str) -> &str {
     if path == STDIN { "standard input" } else { path }
@@ -105,6 +112,13 @@ fn read_file(path: &str) -> Result<Vec<Value>, String> {
         match document.get_mut("items").map(Value::take) {
             Some(Value::Array(items)) => objects.extend(items),
             _ if document.is_null() => {}
+            // The release that `helm upgrade --dry-run -o json` prints.
+            _ if document["kind"].is_null() && document["manifest"].is_string() => {
+                objects.extend(
+                    release_objects(&document)
+                        .map_err(|why| format!("cannot read {name}: {why}"))?,
+                );
+            }
             _ => objects.push(document),
         }
     }
@@ -113,6 +127,21 @@ fn read_file(path: &str) -> Result<Vec<Value>, String> {
             Err(format!("object {} of {name} is no manifest: it has no kind", index + 1))
         }
         None => Ok(objects),
+    }
+}
+
+/// Returns the objects in the manifest of a Helm release, in the release's namespace.
+fn release_objects(release: &Value) -> Result<Vec<Value>, String> {
+    let mut objects = parse(text(&release["manifest"]))?;
+    objects.retain(|object| !object.is_null());
+    set_default_namespace(&mut objects, text(&release["namespace"]));
+    Ok(objects)
+}
+
+fn set_default_namespace(objects: &mut [Value], namespace: &str) {
+    let metadata = objects.iter_mut().filter_map(|it| it.get_mut("metadata")?.as_object_mut());
+    for metadata in metadata.filter(|it| it.get("namespace").is_none_or(|it| text(it).is_empty())) {
+        metadata.insert("namespace".to_owned(), namespace.into());
     }
 }
 
@@ -160,16 +189,22 @@ fn parse(text: &str) -> Result<Vec<Value>, String> {
         duplicate_keys: DuplicateKeyPolicy::LastWins,
         with_snippet: false,
     };
-    serde_saphyr::from_multiple_with_options(yaml, options).map_err(|error| {
-        error.location().map_or_else(
-            || "invalid YAML".to_owned(),
-            |at| {
-                format!(
-                    "invalid YAML at line {}, column {}",
-                    at.line() + header as u64,
-                    at.column()
-                )
-            },
-        )
-    })
+    let mut objects: Vec<Value> =
+        serde_saphyr::from_multiple_with_options(yaml, options).map_err(|error| {
+            error.location().map_or_else(
+                || "invalid YAML".to_owned(),
+                |at| {
+                    format!(
+                        "invalid YAML at line {}, column {}",
+                        at.line() + header as u64,
+                        at.column()
+                    )
+                },
+            )
+        })?;
+    if let Some(namespace) = text.lines().take(header).find_map(|it| it.strip_prefix("NAMESPACE: "))
+    {
+        set_default_namespace(&mut objects, namespace.trim());
+    }
+    Ok(objects)
 }

@@ -6,7 +6,9 @@ use serde_json::{Value, json};
 
 use crate::checks;
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::{APPLIED, SETS_REPLICAS};
+use crate::cluster::objects::{
+    APPLIED, DigestedTemplate, ManagedFields, PodTemplate, SETS_REPLICAS, from_json,
+};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::words::{NAMED, counted, some_of};
 
@@ -29,8 +31,8 @@ const REMOVED_VERSIONS: [&str; 6] = [
 pub(super) enum Omitted {
     /// They stay. Fields that snapshots drop, such as `env`, are taken as unchanged.
     Kept,
-    /// They are removed from pod templates and PDBs. Fields that snapshots drop are taken as
-    /// changed, which starts a rollout.
+    /// They are removed from pod templates, strategies and PDBs, unless `managedFields` shows that
+    /// somebody else set them. The template's digest tells whether a rollout starts.
     Removed,
 }
 
@@ -98,6 +100,16 @@ impl Manifests {
 
     /// Returns the validated objects as `kubectl apply` leaves them.
     pub(super) fn edits(&self, snapshot: &Snapshot, omitted: Omitted) -> Result<Vec<Edit>, String> {
+        let edits = self.merged(snapshot, omitted)?.into_iter();
+        edits.map(|edit| validation::admit(snapshot, edit)).collect()
+    }
+
+    /// Like [`Self::edits`], without validation.
+    pub(super) fn merged(
+        &self,
+        snapshot: &Snapshot,
+        omitted: Omitted,
+    ) -> Result<Vec<Edit>, String> {
         let mut edits: BTreeMap<(Kind, &str, &str), Edit> = BTreeMap::new();
         for manifest in &self.objects {
             let key = (manifest.kind, manifest.namespace.as_str(), manifest.name.as_str());
@@ -106,7 +118,7 @@ impl Manifests {
             let current = earlier.or_else(|| manifest.current(snapshot));
             let object = applied(snapshot, manifest, current, omitted)?;
             let edit = Edit { object: Some(object), ..manifest.clone() };
-            edits.insert(key, validation::admit(snapshot, edit)?);
+            edits.insert(key, edit);
         }
         Ok(edits.into_values().collect())
     }
@@ -160,29 +172,62 @@ fn applied(
     let manifest = edit.object.as_ref().unwrap_or(&Value::Null);
     let Some(mut object) = current else { return Ok(manifest.clone()) };
     let replicas = object["spec"]["replicas"].clone();
-    remove_omitted(edit.kind, &mut object, &manifest["spec"], omitted);
+    remove_omitted(edit, &mut object, omitted);
     patch::merge_manifest(edit.kind, &mut object, manifest)
         .map_err(|why| format!("{} {}: {why}", edit.kind.info().kind, edit.name))?;
     // The autoscaler restores the replicas that the manifest overwrites.
     if checks::autoscaler(snapshot, &edit.workload()).is_some() && object["spec"]["replicas"] != 0 {
         json_patch::merge(&mut object, &json!({"spec": {"replicas": replicas}}));
     }
-    if omitted == Omitted::Kept
-        && let Some(template) = object.pointer_mut("/spec/template")
-        && let Some(read) = read_template_fields(template)
-    {
-        *template = read;
+    if let Some(template) = object.pointer_mut("/spec/template") {
+        let read = match omitted {
+            Omitted::Kept => read_template_fields(template),
+            Omitted::Removed if has_whole_template(edit) => {
+                with_digest_of(template, &manifest["spec"]["template"])
+            }
+            Omitted::Removed => None,
+        };
+        if let Some(read) = read {
+            *template = read;
+        }
     }
     Ok(object)
 }
 
+/// Returns the fields of a merged template that snapshots hold, with the digest of a manifest's.
+fn with_digest_of(template: &Value, manifest: &Value) -> Option<Value> {
+    let mut template: PodTemplate = from_json(template).ok()?;
+    let manifest = PodTemplate::from(from_json::<DigestedTemplate>(manifest).ok()?);
+    template.metadata.digest = manifest.metadata.digest;
+    from_json(&template).ok()
+}
+
+/// Returns whether a manifest describes a whole workload, rather than a patch of one.
+pub(super) fn has_whole_template(manifest: &Edit) -> bool {
+    let spec = manifest.object.as_ref().map_or(&Value::Null, |object| &object["spec"]);
+    matches!(manifest.kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet)
+        && !spec["selector"].is_null()
+        && !items(&spec["template"]["spec"]["containers"]).is_empty()
+}
+
+/// Returns whether the new template lacks a field that the old one has.
+pub(super) fn omits_fields(old: &PodTemplate, new: &PodTemplate) -> bool {
+    let json = |template: &PodTemplate| {
+        validation::comparable(&from_json(&template.spec).unwrap_or_default())
+    };
+    !patch::has_fields_of(&json(new), &json(old))
+}
+
 /// Removes the fields that the previous manifest must have set, or may have set.
-fn remove_omitted(kind: Kind, object: &mut Value, manifest_spec: &Value, omitted: Omitted) {
+fn remove_omitted(manifest: &Edit, object: &mut Value, omitted: Omitted) {
+    let kind = manifest.kind;
+    let manifest_spec = manifest.object.as_ref().map_or(&Value::Null, |object| &object["spec"]);
+    let managers: ManagedFields =
+        from_json(&object["metadata"]["managedFields"]).unwrap_or_default();
+    let is_edited = |field: &str| managers.edited_fields().is_some_and(|it| it.contains(field));
     let set_replicas = object["metadata"]["annotations"][APPLIED] == SETS_REPLICAS;
     let Some(spec) = object.get_mut("spec").and_then(Value::as_object_mut) else { return };
     let sets = |field: &str| !manifest_spec[field].is_null();
-    let has_whole_template =
-        sets("selector") && !items(&manifest_spec["template"]["spec"]["containers"]).is_empty();
     match kind {
         Kind::PodDisruptionBudget if omitted == Omitted::Removed && sets("selector") => {
             spec.clear()
@@ -195,8 +240,18 @@ fn remove_omitted(kind: Kind, object: &mut Value, manifest_spec: &Value, omitted
             if set_replicas && kind != Kind::DaemonSet {
                 spec.insert("replicas".to_owned(), 1.into());
             }
-            if omitted == Omitted::Removed && has_whole_template {
-                spec.remove("template");
+            if omitted == Omitted::Removed && has_whole_template(manifest) {
+                let template = spec.remove("template").unwrap_or_default();
+                let fields = template["spec"].as_object().into_iter().flatten();
+                let edited: Value = fields
+                    .filter(|(field, _)| is_edited(field))
+                    .map(|(field, value)| (field, value.clone()))
+                    .collect();
+                spec.insert("template".to_owned(), json!({"spec": edited}));
+                spec.retain(|field, _| {
+                    !matches!(field.as_str(), "strategy" | "updateStrategy")
+                        || is_edited("strategy")
+                });
             }
         }
         _ => {}

@@ -14,11 +14,10 @@ mod input;
 mod kubectl;
 mod manifest;
 mod patch;
+mod staging;
 mod validation;
 
-use std::path::Path;
-
-pub use controllers::react;
+pub use controllers::{react, restart};
 pub use edit::Edit;
 pub use kubectl::{edits, may_help};
 
@@ -56,7 +55,7 @@ impl Invocation {
     ) -> Result<Snapshot, String> {
         for given in changes {
             let mut skipped = Skipped::default();
-            if given == input::STDIN || Path::new(given).exists() {
+            if input::is_path(given) {
                 snapshot = self
                     .apply_path(snapshot, given, seed, &mut skipped)
                     .map_err(|why| format!("cannot assume {}: {why}", input::name(given)))?;
@@ -75,7 +74,16 @@ impl Invocation {
         Ok(snapshot)
     }
 
-    fn namespace(&self) -> &str {
+    /// Makes the plugin's own `-n` the default namespace of commands, too.
+    pub fn for_workloads(self) -> Self {
+        Self {
+            context_namespace: self.manifest_namespace.clone().or(self.context_namespace),
+            ..self
+        }
+    }
+
+    /// Returns the namespace of a command without `-n`.
+    pub fn namespace(&self) -> &str {
         self.context_namespace.as_deref().unwrap_or("default")
     }
 
@@ -86,9 +94,12 @@ impl Invocation {
         seed: usize,
         skipped: &mut Skipped,
     ) -> Result<Snapshot, String> {
+        apply_manifests(snapshot, &self.manifests(path)?, seed, skipped)
+    }
+
+    fn manifests(&self, path: &str) -> Result<Manifests, String> {
         let namespace = self.manifest_namespace.as_deref().unwrap_or(self.namespace());
-        let manifests = Manifests::new(&self.inputs.read(path, true)?, namespace)?;
-        apply_manifests(snapshot, &manifests, seed, skipped)
+        Manifests::new(&self.inputs.read(path, true)?, namespace)
     }
 
     fn run(

@@ -325,7 +325,7 @@ fn a_restart_stalls_if_the_old_pod_holds_the_volume_on_another_node() {
             "{}---\n{{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {{name: data, \
             namespace: app, annotations: {{pv.kubernetes.io/bind-completed: 'yes'}}}}, spec: \
             {{accessModes: [{mode}], volumeName: pv}}, status: {{phase: Bound}}}}\n---\n\
-            {{apiVersion: v1, kind: PersistentVolume, metadata: {{name: pv}}}}",
+            {{apiVersion: v1, kind: PersistentVolume, metadata: {{name: pv}}, spec: {{csi: {{driver: disk}}}}}}",
             CLUSTER.replace("containers:", volume)
         );
         changed(snapshot(&cluster), &[format!("kubectl cordon n1\n{RESTART}")], 0).map(drop)

@@ -91,13 +91,14 @@ fn changed_immutable_field(kind: Kind, old: &Value, new: &Value) -> Option<Strin
     let (old, new) = (&comparable(&old["spec"]), &comparable(&new["spec"]));
     let immutable: &[&str] = match kind {
         Kind::Pod => return changed_pod_field(old, new),
-        Kind::Deployment => &["selector"],
+        Kind::Deployment | Kind::DaemonSet => &["selector"],
         Kind::StatefulSet if old["podManagementPolicy"] != new["podManagementPolicy"] => {
             return Some("podManagementPolicy".to_owned());
         }
-        Kind::StatefulSet if claim_names(old) != claim_names(new) => {
+        Kind::StatefulSet if claims_differ(old, new) => {
             return Some("volumeClaimTemplates".to_owned());
         }
+        Kind::StatefulSet => &["selector", "serviceName"],
         // The scheduling constraints of a suspended Job may change.
         Kind::Job if old["suspend"] != true => &["template"],
         Kind::PersistentVolumeClaim => &["accessModes", "storageClassName", "volumeName"],
@@ -107,8 +108,17 @@ fn changed_immutable_field(kind: Kind, old: &Value, new: &Value) -> Option<Strin
     immutable.iter().find(changed).map(|field| (*field).to_owned())
 }
 
-fn claim_names(spec: &Value) -> Vec<&Value> {
-    items(&spec["volumeClaimTemplates"]).iter().map(|claim| &claim["metadata"]["name"]).collect()
+fn claims_differ(old: &Value, new: &Value) -> bool {
+    let (old, new) = (items(&old["volumeClaimTemplates"]), items(&new["volumeClaimTemplates"]));
+    let fields =
+        ["/metadata/name", "/spec/accessModes", "/spec/resources", "/spec/storageClassName"];
+    // Files may hold abridged objects, so only the fields that the old claim has are compared.
+    let differs = |(old, new): (&Value, &Value)| {
+        fields
+            .iter()
+            .any(|field| old.pointer(field).is_some_and(|it| new.pointer(field) != Some(it)))
+    };
+    old.len() != new.len() || old.iter().zip(new).any(differs)
 }
 
 /// Follows `ValidatePodUpdate`.

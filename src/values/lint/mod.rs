@@ -11,6 +11,7 @@ mod budgets;
 mod indentation;
 mod kueue;
 mod replicas;
+mod rollouts;
 mod shape;
 mod spread;
 mod switches;
@@ -85,6 +86,7 @@ const RULES: &[Rule] = &[
     spread::faults,
     affinity::faults,
     replicas::faults,
+    rollouts::faults,
     tolerations::faults,
     kueue::faults,
     switches::faults,

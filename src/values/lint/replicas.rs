@@ -194,7 +194,7 @@ fn surge_port_collision(chart: &Chart<'_>) -> Option<Fault> {
     let key = info.strategy_key?;
     let strategy = chart.get(key).filter(|entry| entry.value.text() == Some("RollingUpdate"))?;
     let wanted = chart.replicas(NFS);
-    if wanted < 1 || chart.nodes(NFS)? != wanted {
+    if !super::rollouts::stalls_on_host_port(wanted, chart.nodes(NFS)?) {
         return None;
     }
     let fault = Fault::at(

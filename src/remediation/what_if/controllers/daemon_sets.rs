@@ -1,37 +1,23 @@
 //! The DaemonSet controller (`pkg/controller/daemon/daemon_controller.go`). Its pods never move,
 //! but they take room and host ports that evicted pods may need.
 
-use crate::cluster::objects::{
-    DaemonSet, Node, NodeSelector, NodeSelectorTerm, Pod, SelectorOperator, SelectorRequirement,
-    Toleration,
-};
+use crate::cluster::objects::{DaemonSet, Node};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::kubernetes::{selectors, surge};
 use crate::simulation::before::Before;
+use crate::simulation::rollout::daemon_set::{is_eligible, pinned, selects};
 
 use super::{pods, rollout, scheduler};
 
-/// Taints that the controller makes its pods tolerate (`AddOrUpdateDaemonPodTolerations`).
-const TOLERATED: [(&str, &str); 6] = [
-    ("node.kubernetes.io/not-ready", "NoExecute"),
-    ("node.kubernetes.io/unreachable", "NoExecute"),
-    ("node.kubernetes.io/disk-pressure", "NoSchedule"),
-    ("node.kubernetes.io/memory-pressure", "NoSchedule"),
-    ("node.kubernetes.io/pid-pressure", "NoSchedule"),
-    ("node.kubernetes.io/unschedulable", "NoSchedule"),
-];
-
-/// Reacts to a DaemonSet that was edited or lost a pod.
+/// Reacts to a DaemonSet that was edited or lost a pod, without a rollout.
 ///
 /// # Errors
-/// Fails if its rollout may stall, or its pods are rejected.
+/// Fails if its pods are rejected.
 pub(super) fn reconcile(
     old: &Snapshot,
     new: &mut Snapshot,
     key: &WorkloadKey,
-    restart: bool,
 ) -> Result<(), String> {
     let previous = old.daemon_sets.find(&key.namespace, &key.name);
     let current = pods::active(old, new, key);
@@ -43,14 +29,9 @@ pub(super) fn reconcile(
     };
     let changed =
         previous.is_none_or(|it| !rollout::same_template(&it.spec.template, &set.spec.template));
-    let rolls = (changed || restart) && set.spec.update_strategy.kind != "OnDelete";
-    if rolls && !current.is_empty() && surge::beside_itself(&set).is_some() {
-        return Err(rollout::stalls(key, "its host port is in use on every node"));
-    }
-    // A restart recreates the same pods on the same nodes, so only `changed` replaces them.
     let outdated = current.iter().filter(|pod| {
         let node = pod.node().and_then(|name| new.nodes.find("", name));
-        changed && (rolls || node.is_some_and(|node| !selects(&set, node)))
+        changed && node.is_some_and(|node| !selects(&set, node))
     });
     let outdated = Vec::from_iter(outdated.cloned());
     pods::delete(new, key, &outdated);
@@ -58,12 +39,7 @@ pub(super) fn reconcile(
     let had_pod = |node: &Node| before.iter().any(|pod| pod.node() == Some(&node.metadata.name));
     let nodes = eligible_nodes(new, &set).into_iter().filter(|node| changed || had_pod(node));
     let nodes = Vec::from_iter(nodes.map(|node| node.metadata.name.clone()));
-    let unready = create(new, &set, &nodes)?;
-    match outdated.iter().any(|pod| pod.ready() && unready.iter().any(|it| pod.node() == Some(it)))
-    {
-        true => Err(rollout::stalls(key, "not all of its new pods fit on their nodes")),
-        false => Ok(()),
-    }
+    create(new, &set, &nodes)
 }
 
 /// Creates and deletes DaemonSet pods on the nodes whose labels or taints changed.
@@ -111,39 +87,16 @@ fn eligible_nodes<'a>(snapshot: &'a Snapshot, set: &DaemonSet) -> Vec<&'a Node> 
     snapshot.nodes.seen().iter().filter(|node| is_eligible(&placement, set, node)).collect()
 }
 
-fn selects(set: &DaemonSet, node: &Node) -> bool {
-    let spec = &set.spec.template.spec;
-    let required = &spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution;
-    selectors::contains_labels(&spec.node_selector, &node.metadata.labels)
-        && required.as_ref().is_none_or(|it| selectors::matches_node(it, node))
-}
-
-fn is_eligible(placement: &Placement<'_>, set: &DaemonSet, node: &Node) -> bool {
-    let tolerations = tolerations(&set.spec.template.spec.tolerations);
-    let mut taints = node.spec.taints.iter().filter(|taint| taint.effect != "PreferNoSchedule");
-    selects(set, node) && taints.all(|taint| placement.tolerating(&tolerations, taint).is_some())
-}
-
-fn tolerations(own: &[Toleration]) -> Vec<Toleration> {
-    let added = TOLERATED.map(|(key, effect)| Toleration {
-        key: key.to_owned(),
-        operator: "Exists".to_owned(),
-        effect: effect.to_owned(),
-        ..Toleration::default()
-    });
-    added.into_iter().chain(own.iter().cloned()).collect()
-}
-
-/// Creates a pod on each of the nodes that has none. Returns the nodes on which it does not start.
-fn create(new: &mut Snapshot, set: &DaemonSet, nodes: &[String]) -> Result<Vec<String>, String> {
+/// Creates a pod on each of the nodes that has none.
+fn create(new: &mut Snapshot, set: &DaemonSet, nodes: &[String]) -> Result<(), String> {
     if nodes.is_empty() {
-        return Ok(Vec::new());
+        return Ok(());
     }
     let key = workload(set);
     let existing = pods::active(new, new, &key);
     let owner = pods::owner_reference("DaemonSet", &key.name, &set.metadata.uid);
     let model = pods::from_template(new, &key, &set.spec.template, owner);
-    let (mut created, mut unready) = (Vec::new(), Vec::new());
+    let mut created = Vec::new();
     let before = Before::new(new);
     for node in nodes.iter().filter(|node| !existing.iter().any(|pod| pod.node() == Some(node))) {
         let mut pod = pinned(&model, node);
@@ -152,27 +105,8 @@ fn create(new: &mut Snapshot, set: &DaemonSet, nodes: &[String]) -> Result<Vec<S
             pod.metadata.name.push_str("-new");
         }
         scheduler::bind_if_it_fits(&before.placement, &mut pod, node);
-        if !pod.ready() {
-            unready.push(node.clone());
-        }
         created.push(pod);
     }
     drop(before);
-    pods::add(new, &key, created)?;
-    Ok(unready)
-}
-
-/// Returns a copy of a pod that can run only on one node.
-fn pinned(model: &Pod, node: &str) -> Pod {
-    let name = SelectorRequirement {
-        key: "metadata.name".to_owned(),
-        operator: SelectorOperator::In,
-        values: vec![node.to_owned()],
-    };
-    let term = NodeSelectorTerm { match_fields: vec![name], ..NodeSelectorTerm::default() };
-    let mut spec = (*model.spec).clone();
-    spec.tolerations = tolerations(&spec.tolerations).into();
-    spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution =
-        Some(NodeSelector { node_selector_terms: vec![term] });
-    Pod { spec: Pod::asks(spec, ""), ..model.clone() }
+    pods::add(new, &key, created)
 }

@@ -8,7 +8,7 @@ mod nodes;
 mod ownership;
 mod pods;
 mod quotas;
-mod rollout;
+pub(super) mod rollout;
 mod scale_down;
 mod scheduler;
 
@@ -20,6 +20,7 @@ use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::workloads::{self, WorkloadKey, job};
 use crate::remediation::{altered, replicas};
+use crate::simulation::rollout::{Rollout, Workload};
 
 use super::edit::{Edit, items};
 
@@ -35,41 +36,88 @@ pub fn react(old: Snapshot, edits: Vec<Edit>, seed: usize) -> Result<Snapshot, S
     if edits.is_empty() {
         return Ok(old);
     }
+    let (mut new, affected) = store_all(&old, &edits)?;
+    let restarted = edits.iter().filter(|edit| edit.sets_unread_template_field());
+    let restarted: BTreeSet<WorkloadKey> = restarted.map(Edit::workload).collect();
+    let mut rollouts = Vec::new();
+    for key in &affected {
+        let requested = rollout::requested(&old, &new, key, restarted.contains(key));
+        let requested = requested.filter(|it| it.workload.updates_pods());
+        check_replicas(&old, &mut new, key)?;
+        match (requested, Workload::find(&new, key)) {
+            (Some(it), Some(workload)) => rollouts.push(Rollout { workload, ..it }),
+            _ => scale(&old, &mut new, key, seed)?,
+        }
+    }
+    settle(&old, new, &rollouts, seed)
+}
+
+/// Returns the cluster after `kubectl rollout restart` of some workloads.
+///
+/// # Errors
+/// Fails if a workload does not exist, or its rollout may stall.
+pub fn restart(old: &Snapshot, workloads: &[WorkloadKey], seed: usize) -> Result<Snapshot, String> {
+    let rollout = |key| Rollout::restart(old, key).ok_or_else(|| format!("{key} was not read"));
+    let rollouts: Vec<Rollout> = workloads.iter().map(rollout).collect::<Result<_, _>>()?;
+    settle(old, old.clone(), &rollouts, seed)
+}
+
+fn settle(
+    old: &Snapshot,
+    mut new: Snapshot,
+    rollouts: &[Rollout],
+    seed: usize,
+) -> Result<Snapshot, String> {
+    rollout::run(&mut new, rollouts, seed)?;
+    scheduler::schedule(&mut new, seed)?;
+    recount_budgets(&mut new);
+    move_leases(old, &mut new);
+    Ok(new)
+}
+
+/// Stores edits, and lets all controllers react except those of the affected workloads, which it
+/// returns.
+pub(super) fn store_all(
+    old: &Snapshot,
+    edits: &[Edit],
+) -> Result<(Snapshot, BTreeSet<WorkloadKey>), String> {
     let mut new = old.clone();
-    for edit in &edits {
+    for edit in edits {
         store(&mut new, edit)?;
     }
-    let mut affected = affected_workloads(&old, &edits);
-    for edit in &edits {
+    let mut affected = affected_workloads(old, edits);
+    for edit in edits {
         match edit.kind {
-            Kind::Node => nodes::reconcile(&old, &mut new, &edit.name)?,
-            Kind::Pod => affected.extend(ownership::reconcile(&old, &mut new, edit)?),
+            Kind::Node => nodes::reconcile(old, &mut new, &edit.name)?,
+            Kind::Pod => affected.extend(ownership::reconcile(old, &mut new, edit)?),
             Kind::HorizontalPodAutoscaler => affected.extend(clamp_replicas(&mut new, edit)),
             _ => {}
         }
     }
-    quotas::update_usage(&old, &mut new);
-    let restarted = edits.iter().filter(|edit| edit.sets_unread_template_field());
-    let restarted: BTreeSet<WorkloadKey> = restarted.map(Edit::workload).collect();
+    quotas::update_usage(old, &mut new);
     if edits.iter().any(|edit| edit.kind == Kind::Node) {
-        daemon_sets::follow_nodes(&old, &mut new)?;
+        daemon_sets::follow_nodes(old, &mut new)?;
     }
-    for key in &affected {
-        let restart = restarted.contains(key);
-        if key.kind == "DaemonSet" {
-            daemon_sets::reconcile(&old, &mut new, key, restart)?;
-            continue;
-        }
-        check_replicas(&old, &mut new, key)?;
-        match rollout::starts(&old, &new, key, restart) {
-            true => rollout::run(&old, &mut new, key, seed)?,
-            false => pods::scale(&old, &mut new, key, seed)?,
-        }
+    Ok((new, affected))
+}
+
+/// Settles a workload's number of replicas. With `scales`, it also gets that many pods of its
+/// previous template.
+pub(super) fn prepare(
+    old: &Snapshot,
+    new: &mut Snapshot,
+    key: &WorkloadKey,
+    scales: bool,
+) -> Result<(), String> {
+    check_replicas(old, new, key)?;
+    if scales { scale(old, new, key, 0) } else { Ok(()) }
+}
+
+fn scale(old: &Snapshot, new: &mut Snapshot, key: &WorkloadKey, seed: usize) -> Result<(), String> {
+    match key.kind.as_str() {
+        "DaemonSet" => daemon_sets::reconcile(old, new, key),
+        _ => pods::scale(old, new, key, seed),
     }
-    scheduler::schedule(&mut new, seed)?;
-    recount_budgets(&mut new);
-    move_leases(&old, &mut new);
-    Ok(new)
 }
 
 fn store(snapshot: &mut Snapshot, edit: &Edit) -> Result<(), String> {

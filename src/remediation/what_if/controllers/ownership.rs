@@ -5,8 +5,9 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, Owner, WorkloadKey, replica_set};
 use crate::remediation::what_if::edit::Edit;
+use crate::simulation::rollout::TEMPLATE_HASH;
 
-use super::pods::{TEMPLATE_HASH, owner_reference};
+use super::pods::owner_reference;
 
 /// Updates the owner of an edited pod, and returns the workloads that lost or gained it.
 ///

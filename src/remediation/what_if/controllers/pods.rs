@@ -10,11 +10,9 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::creation;
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set, stateful_set};
 use crate::remediation::{admitted, replicas};
+use crate::simulation::rollout::{TEMPLATE_HASH, next_template_hash};
 
 use super::{desired, quotas, scale_down};
-
-/// The label that tells the ReplicaSets of a Deployment apart.
-pub(super) const TEMPLATE_HASH: &str = "pod-template-hash";
 
 /// Brings a workload to its desired number of pods, without a rollout.
 pub(super) fn scale(
@@ -35,7 +33,7 @@ pub(super) fn scale(
         return replace_during_rollout(old, new, key, &before, &current);
     }
     let wanted = usize::try_from(desired(new, key)).unwrap_or(0);
-    let surplus = scale_down::surplus(new, key, &current, &[], wanted, seed);
+    let surplus = scale_down::surplus(new, key, &current, wanted, seed);
     delete(new, key, &surplus);
     let missing = wanted.saturating_sub(current.len() - surplus.len());
     if missing > 0 {
@@ -94,10 +92,15 @@ pub(super) fn controllers(pods: &[Pod]) -> BTreeSet<&str> {
 }
 
 pub(super) fn delete(snapshot: &mut Snapshot, key: &WorkloadKey, pods: &[Pod]) {
+    replace(snapshot, key, pods, Vec::new());
+}
+
+/// Deletes some pods of a workload, and adds others.
+pub(super) fn replace(snapshot: &mut Snapshot, key: &WorkloadKey, pods: &[Pod], added: Vec<Pod>) {
     let names: BTreeSet<&str> = pods.iter().map(|pod| pod.metadata.name.as_str()).collect();
     let ids = snapshot.pods.seen_in(&key.namespace).ids();
     let ids = ids.filter(|id| names.contains(snapshot.pods.at(*id).metadata.name.as_str()));
-    exchange(snapshot, key, ids.collect(), Vec::new());
+    exchange(snapshot, key, ids.collect(), added);
 }
 
 /// Creates up to `count` pending copies of `model`, and returns their names. A StatefulSet skips
@@ -221,9 +224,7 @@ pub(super) fn new_revision(
         return (owner_reference(&key.kind, &key.name, ""), template);
     };
     let name = |hash: &str| format!("{}-{hash}", key.name);
-    let mut hashes = std::iter::once("new".to_owned()).chain((2..).map(|it| format!("new{it}")));
-    let hash = hashes.find(|it| snapshot.replica_sets.find(&key.namespace, &name(it)).is_none());
-    let hash = hash.unwrap_or_default();
+    let hash = next_template_hash(snapshot, key);
     template.metadata.labels.insert(TEMPLATE_HASH.into(), hash.as_str().into());
     let mut set = ReplicaSet::default();
     set.metadata.namespace = deployment.metadata.namespace.clone();

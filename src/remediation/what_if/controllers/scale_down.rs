@@ -10,15 +10,13 @@ use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::workloads::{WorkloadKey, stateful_set};
 
-/// Returns the pods that are deleted so that `wanted` remain. `related` are the workload's pods of
-/// another revision, which count as neighbors on a node.
+/// Returns the pods that are deleted so that `wanted` remain.
 ///
 /// The controller compares ages only roughly and breaks ties by UID, so `seed` breaks them here.
 pub(super) fn surplus(
     snapshot: &Snapshot,
     key: &WorkloadKey,
     pods: &[Pod],
-    related: &[Pod],
     wanted: usize,
     seed: usize,
 ) -> Vec<Pod> {
@@ -28,7 +26,7 @@ pub(super) fn surplus(
         return unwanted.cloned().collect();
     }
     let mut per_node: BTreeMap<Option<&str>, usize> = BTreeMap::new();
-    for pod in pods.iter().chain(related) {
+    for pod in pods {
         *per_node.entry(pod.node()).or_default() += 1;
     }
     let mut ranked = Vec::from_iter(pods);

@@ -7,7 +7,7 @@ use crate::cluster::connect::flags::ConnectionFlags;
 use crate::remediation::what_if::patch::PatchType;
 
 const SUPPORTED: &str = "scale, cordon, uncordon, delete, patch, label, annotate, taint, apply, \
-    create, rollout";
+    create, rollout, set";
 
 #[derive(Parser)]
 #[command(name = "kubectl", disable_help_flag = true, disable_help_subcommand = true)]
@@ -83,6 +83,8 @@ pub(super) enum Verb {
     },
     #[command(subcommand)]
     Rollout(Rollout),
+    #[command(subcommand)]
+    Set(Set),
     Wait(Ignored),
     Drain(Ignored),
 }
@@ -163,6 +165,27 @@ pub(super) enum Rollout {
     Status(Ignored),
     History(Ignored),
     Undo(Ignored),
+}
+
+#[derive(Subcommand)]
+pub(super) enum Set {
+    Image(Objects),
+    Env {
+        #[command(flatten)]
+        objects: Objects,
+        #[arg(short, long, default_value = "*")]
+        containers: String,
+    },
+    Resources {
+        #[command(flatten)]
+        objects: Objects,
+        #[arg(short, long, default_value = "*")]
+        containers: String,
+        #[arg(long, value_delimiter = ',', required_unless_present = "limits")]
+        requests: Vec<String>,
+        #[arg(long, value_delimiter = ',')]
+        limits: Vec<String>,
+    },
 }
 
 /// The arguments of a command that changes nothing, or is rejected anyway.

@@ -2,6 +2,7 @@
 
 mod args;
 mod pairs;
+mod set;
 mod targets;
 
 use jiff::Timestamp;
@@ -56,8 +57,9 @@ fn split_chain(line: &str) -> Vec<String> {
 
 /// Shortens a rejected command that may hold a Secret's data, for use in an error message.
 pub(super) fn redacted(line: &str) -> String {
-    let is_secret =
-        |word: &str| word.split(['/', '.']).any(|it| matches!(it, "secret" | "secrets"));
+    let is_secret = |word: &str| {
+        word == "env" || word.split(['/', '.']).any(|it| matches!(it, "secret" | "secrets"))
+    };
     let words = arguments(line);
     let end = match line.starts_with("kubectl ") {
         true => words.iter().position(|word| is_secret(&word.to_lowercase())).map(|at| at + 1),
@@ -93,6 +95,31 @@ pub(super) fn evaluate(
     line: &str,
     invocation: &Invocation,
 ) -> Result<Effect, String> {
+    match parse(snapshot, line, invocation)? {
+        Effect::Edits(edits) => {
+            let admitted = edits.into_iter().map(|edit| validation::admit(snapshot, edit));
+            admitted.collect::<Result<_, _>>().map(Effect::Edits)
+        }
+        manifests @ Effect::Apply(_) => Ok(manifests),
+    }
+}
+
+/// Returns the existing objects that `KIND/NAME…` or `KIND NAME…` refers to.
+pub(super) fn named(
+    snapshot: &Snapshot,
+    namespace: &str,
+    words: &[String],
+) -> Result<Vec<Edit>, String> {
+    let objects = Objects { words: words.to_vec(), ..Objects::default() };
+    Targets { snapshot, namespace }.change(&objects, None, |_, _| Ok(()))
+}
+
+/// Parses a command, without the API server's validation.
+pub(super) fn parse(
+    snapshot: &Snapshot,
+    line: &str,
+    invocation: &Invocation,
+) -> Result<Effect, String> {
     let command = Command::from_line(line)?;
     let flag = command.connection.namespace.as_deref().filter(|it| !it.is_empty());
     let targets = Targets { snapshot, namespace: flag.unwrap_or(invocation.namespace()) };
@@ -113,6 +140,7 @@ pub(super) fn evaluate(
             let objects = Objects { words, ..Objects::default() };
             targets.change(&objects, None, |kind, it| patch::apply(kind, it, &patch, patch_type))?
         }
+        Verb::Set(set) => set::edits(&targets, &set)?,
         Verb::Label(pairs) => pairs::set_metadata(&targets, &pairs, "labels")?,
         Verb::Annotate(pairs) => pairs::set_metadata(&targets, &pairs, "annotations")?,
         Verb::Taint(pairs) => pairs::taint(&targets, &pairs)?,
@@ -142,8 +170,7 @@ pub(super) fn evaluate(
         Verb::Rollout(Rollout::Status(_) | Rollout::History(_)) | Verb::Wait(_) => Vec::new(),
         Verb::Drain(_) => return Err("name the nodes of a drain as arguments instead".to_owned()),
     };
-    let admitted = edits.into_iter().map(|edit| validation::admit(snapshot, edit));
-    admitted.collect::<Result<_, _>>().map(Effect::Edits)
+    Ok(Effect::Edits(edits))
 }
 
 /// Reads the files of `-f`. `flag` is the command's `-n`.

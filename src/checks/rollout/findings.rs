@@ -1,0 +1,353 @@
+//! The findings of `rollout-preflight`: `rollout-stalls`, `rollout-rejected`,
+//! `rollout-breaks-spread`, and the outages that it shares with drains.
+
+use crate::checks::{finding, graded, listed, object};
+use crate::cluster::objects::Webhook;
+use crate::document::action::Command;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::seconds::Seconds;
+use crate::document::words::counted;
+use crate::gpustack::components::ComponentId;
+use crate::gpustack::install::is_kueue_or_worker_service;
+use crate::gpustack::setting::Home;
+use crate::gpustack::values;
+use crate::kubernetes::admission;
+use crate::kubernetes::called::CalledKind;
+use crate::kubernetes::scheduling::SpreadCounts;
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::rollout::{Predicted, Rollout, ServiceOutage, Stall, Strategy};
+use crate::simulation::trace::Outcomes;
+
+use super::fixes::{self, Fix, Patch};
+use super::{Assessment, reference};
+
+pub(super) fn rejected(key: &WorkloadKey, why: &str) -> Finding {
+    let message = format!("the API server rejects the change: {why}");
+    finding(Code::RolloutRejected, Severity::Unsafe, Certainty::Certain, reference(key), message)
+        .shown_by(vec![why.to_owned()])
+        .so("the object stays as it is, and the upgrade fails after it has changed others")
+        .fix(Remedy::new(
+            "correct the change. An immutable field can change only if you create the object again",
+        ))
+}
+
+pub(super) fn not_created(key: &WorkloadKey, why: &str) -> Finding {
+    let message = format!("{} does not get its replicas: {why}", key.name);
+    finding(
+        Code::ReplacementNotCreated,
+        Severity::AtRisk,
+        Certainty::Certain,
+        reference(key),
+        message,
+    )
+    .shown_by(vec![why.to_owned()])
+    .so("an upgrade that waits for them fails")
+    .fix(Remedy::new("remove the cause, or keep the number of replicas"))
+}
+
+pub(super) fn preemption(rollout: &Rollout, predicted: &Predicted) -> Option<Finding> {
+    let (outcomes, victims) = predicted.preempts.as_ref()?;
+    let (severity, certainty) = graded(*outcomes, Severity::AtRisk, Severity::AtRisk)?;
+    let victims =
+        Vec::from_iter(victims.iter().map(|(namespace, name)| format!("{namespace}/{name}")));
+    let (key, verb) = (rollout.key(), verb(certainty, "preempts", "may preempt"));
+    let message = format!("a new pod of {} {verb} pods of a lower priority", key.name);
+    Some(
+        finding(Code::ReplacementPreempts, severity, certainty, reference(&key), message)
+            .fact(format!("possible victims: {}", listed(&victims)))
+            .so("the scheduler deletes them, even against their PDBs")
+            .fix(Remedy::new("free room on a node first, or use --accept replacement-preempts")),
+    )
+}
+
+fn verb(certainty: Certainty, certain: &'static str, possible: &'static str) -> &'static str {
+    match certainty {
+        Certainty::Certain => certain,
+        Certainty::Possible => possible,
+    }
+}
+
+/// Describes a violated spread constraint.
+pub fn crowding(
+    name: &str,
+    replicas: usize,
+    counts: &SpreadCounts,
+    certainty: Certainty,
+) -> String {
+    let most = counts.domains.values().max().copied().unwrap_or(0);
+    let place = match counts.topology_key.as_str() {
+        values::HOST_NAME => "on one node".to_owned(),
+        key => format!("in one {}", key.rsplit('/').next().unwrap_or(key)),
+    };
+    format!("{most} of the {replicas} pods of {name} {} {place}", verb(certainty, "end", "may end"))
+}
+
+fn duration(downtime: Option<Seconds>, lasts: bool) -> String {
+    match downtime {
+        _ if lasts => "until you fix the rollout".to_owned(),
+        Some(seconds) => format!("for {}", seconds.about()),
+        None => "until a new pod has started".to_owned(),
+    }
+}
+
+/// Returns the advice for a stall that no patch of the workload ends.
+fn manual_remedy(stall: &Stall) -> String {
+    match stall {
+        Stall::NoNode { .. } => {
+            "add a node or free room on one, or let the new pods ask for less".to_owned()
+        }
+        Stall::HostPort { .. } => {
+            "free the port, or keep the pods off the nodes where it is in use".to_owned()
+        }
+        Stall::Volume { claim, .. } => {
+            format!("keep all pods that use {claim} on one node, or give each its own volume")
+        }
+        Stall::Quota(_) => "raise the quota, or let the new pods ask for less".to_owned(),
+        Stall::Refused(_) => "change the pod template, or what rejects it".to_owned(),
+        Stall::Webhook(name) => {
+            format!("give webhook {name} a ready endpoint, or exempt these pods from it")
+        }
+        Stall::NotRunning(_) => "repair what keeps the new pod from running".to_owned(),
+        Stall::DeadNode { node, .. } => {
+            format!("bring {node} back first, or delete the Node if it will not return")
+        }
+        Stall::UnreadyPod(pod) => {
+            format!("repair {pod} first, or delete it once the template has changed")
+        }
+        Stall::Paused => "resume it".to_owned(),
+    }
+}
+
+impl Assessment<'_> {
+    /// Returns the place of a GPUStack component in its chart's values.
+    fn component(&self, key: &WorkloadKey) -> Option<(Home, ComponentId)> {
+        self.installs.iter().find_map(|install| {
+            let mut components = install.components.iter();
+            let (id, _) = components.find(|(_, it)| WorkloadKey::of(it) == *key)?;
+            Some((install.home()?, *id))
+        })
+    }
+
+    pub(super) fn stall(
+        &self,
+        rollout: &Rollout,
+        predicted: &Predicted,
+        fix: Option<&Fix>,
+    ) -> Option<Finding> {
+        let (severity, certainty) = graded(predicted.stalls, Severity::Unsafe, Severity::AtRisk)?;
+        let (key, stall) = (rollout.key(), predicted.worst.stall.as_ref()?);
+        let what = if rollout.replaces_pods { "rollout" } else { "scale-up" };
+        let message = format!(
+            "the {what} of {} {}: {stall}",
+            key.name,
+            verb(certainty, "stalls", "may stall")
+        );
+        let mut item = finding(Code::RolloutStalls, severity, certainty, reference(&key), message)
+            .shown_by(stall.evidence())
+            .so(format!(
+                "it stops with {} of {} pods Ready, and is not rolled back. Helm notices that only with --wait",
+                predicted.after.start(),
+                predicted.replicas
+            ));
+        if matches!(predicted.strategy, Strategy::Rolling { unavailable: 0, .. })
+            && predicted.before > 0
+        {
+            item = item.fact("maxUnavailable 0: no old pod stops before a new one is Ready");
+        }
+        Some(item.fix(
+            fix.map_or_else(|| Remedy::new(manual_remedy(stall)), |fix| self.remedy(rollout, fix)),
+        ))
+    }
+
+    fn remedy(&self, rollout: &Rollout, Fix { patch, action, result }: &Fix) -> Remedy {
+        let change = match patch {
+            Patch::Resume => "resume it".to_owned(),
+            Patch::SpreadByRevision => {
+                "let its spread count only the pods of one revision".to_owned()
+            }
+            Patch::SurgeFirst => {
+                "if two of its pods may overlap, start the new one first".to_owned()
+            }
+            Patch::StopFirst(1) => "stop an old pod before a new one starts".to_owned(),
+            Patch::StopFirst(pods) => format!("let {pods} pods be unavailable"),
+            Patch::Recreate => "stop all old pods before the new ones start".to_owned(),
+        };
+        let cost = match result.goes_down {
+            Outcomes::Never => format!("keeps {} of {} pods Ready", result.lowest, result.replicas),
+            _ => format!("is down {}", duration(self.downtime(rollout), false)),
+        };
+        let key = rollout.key();
+        let values_key = self.component(&key).and_then(|(home, id)| match patch {
+            Patch::SpreadByRevision => {
+                values::spread_constraints(home, id, &fixes::spread_by_revision(&rollout.workload))
+            }
+            // The charts set only the type of the strategy.
+            Patch::Recreate => values::strategy(home, id, "Recreate"),
+            Patch::SurgeFirst => values::strategy(home, id, "RollingUpdate"),
+            Patch::Resume | Patch::StopFirst(_) => None,
+        });
+        let command = Command::new(&self.options.request.kubectl, action.clone());
+        Remedy::new(format!("{change}, also in its manifest. Then it finishes, and {cost}:"))
+            .command(command.to_string())
+            .values_key(values_key)
+    }
+
+    pub(super) fn outage(&self, rollout: &Rollout, predicted: &Predicted) -> Option<Finding> {
+        let lasting = graded(predicted.stays_down, Severity::Unsafe, Severity::AtRisk);
+        let (mut severity, certainty) =
+            lasting.or_else(|| graded(predicted.goes_down, Severity::AtRisk, Severity::Info))?;
+        let (key, downtime) = (rollout.key(), self.downtime(rollout));
+        if lasting.is_none() && downtime.is_some_and(|it| it.within(self.options.max_downtime)) {
+            severity = Severity::Info;
+        }
+        let verb = verb(certainty, "has", "may have");
+        let message =
+            format!("{} {verb} no Ready pod {}", key.name, duration(downtime, lasting.is_some()));
+        let cause = match predicted.strategy {
+            Strategy::Recreate => {
+                "strategy Recreate: all old pods stop before a new one starts".to_owned()
+            }
+            Strategy::Ordered { .. } => {
+                "a StatefulSet stops a pod before it starts its successor".to_owned()
+            }
+            _ => format!(
+                "its strategy lets all of its {} be unavailable",
+                counted(predicted.before, "Ready pod")
+            ),
+        };
+        let remedy = match lasting {
+            Some(_) => {
+                Remedy::new("do not start the rollout before the cause of its stall is removed")
+            }
+            None => self.outage_remedy(&key, Code::SingleReplica),
+        };
+        Some(
+            finding(Code::SingleReplica, severity, certainty, reference(&key), message)
+                .fact(cause)
+                .so("it serves nothing during that time. PDBs do not hold back a rollout")
+                .fix(remedy),
+        )
+    }
+
+    fn outage_remedy(&self, key: &WorkloadKey, code: Code) -> Remedy {
+        Remedy::new(match self.component(key) {
+            Some((_, ComponentId::Worker)) => "upgrade when an outage is acceptable. The chart uses Recreate because two versions of its API conflict".to_owned(),
+            _ => format!("roll it out when an outage is acceptable, and use --accept {}", code.as_str()),
+        })
+    }
+
+    pub(super) fn broken_spread(
+        &self,
+        rollouts: &[Rollout],
+        index: usize,
+        predicted: &Predicted,
+    ) -> Option<Finding> {
+        let (outcomes, counts) = predicted.breaks_spread.as_ref()?;
+        let (severity, certainty) = graded(*outcomes, Severity::AtRisk, Severity::AtRisk)?;
+        let rollout = &rollouts[index];
+        let key = rollout.key();
+        let message = crowding(&key.name, predicted.replicas, counts, certainty);
+        let remedy = match fixes::keeps_spread_by_revision(self.simulator, rollouts, index) {
+            true => {
+                let action = Patch::SpreadByRevision.action(&rollout.workload);
+                Remedy::new("add matchLabelKeys: [pod-template-hash] to its spread. The command starts a rollout:")
+                    .command(Command::new(&self.options.request.kubectl, action).to_string())
+                    .values_key(self.component(&key).and_then(|(home, id)| values::spread_constraints(home, id, &fixes::spread_by_revision(&rollout.workload))))
+            }
+            false => Remedy::new(
+                "check the placement afterwards, and delete a pod where there are too many",
+            ),
+        };
+        Some(
+            finding(Code::RolloutBreaksSpread, severity, certainty, reference(&key), message)
+                .fact(format!(
+                    "maxSkew {} over {}, which counts old and new pods together",
+                    counts.max_skew, counts.topology_key
+                ))
+                .so("the scheduler moves no running pod, so they stay there and fail together")
+                .fix(remedy),
+        )
+    }
+
+    /// Reports the webhooks and APIs behind a Service that loses its last endpoint.
+    pub(super) fn unserved(
+        &self,
+        rollouts: &[Rollout],
+        outage: &ServiceOutage<'_>,
+    ) -> Vec<Finding> {
+        let serving = Vec::from_iter(outage.rollouts.iter().map(|index| &rollouts[*index]));
+        let (Some(rollout), Some(caller)) = (serving.first(), outage.callers.first()) else {
+            return Vec::new();
+        };
+        let (namespace, service) = caller.service;
+        let configured = admission::webhooks(self.snapshot).0.into_iter().filter(|it| {
+            let target = it.webhook.client_config.service.as_ref();
+            target.is_some_and(|it| it.namespace == namespace && it.name == service)
+        });
+        let configured = Vec::from_iter(configured);
+        let webhooks: Vec<&Webhook> = configured.iter().map(|it| it.webhook).collect();
+        let is_gpustack = self
+            .installs
+            .iter()
+            .any(|it| is_kueue_or_worker_service(self.original, it, namespace, service));
+        let blocks_pods = webhooks.iter().any(|it| admission::covers_pods(self.snapshot, it));
+        let when = duration(self.downtime(rollout), outage.lasts != Outcomes::Never);
+        let key = rollout.key();
+        let mut found = Vec::new();
+        for (kind, code, object_kind, noun) in [
+            (
+                CalledKind::Webhook,
+                Code::WebhookUnserved,
+                configured.first().map_or("", |it| it.kind()),
+                "webhooks",
+            ),
+            (CalledKind::ApiService, Code::ApiServiceUnserved, "APIService", "APIs"),
+            (
+                CalledKind::Conversion,
+                Code::ConversionWebhookUnserved,
+                "CustomResourceDefinition",
+                "conversion webhooks",
+            ),
+        ] {
+            let callers = Vec::from_iter(outage.callers.iter().filter(|it| it.kind == kind));
+            let Some(first) = callers.first() else { continue };
+            let is_webhook = kind == CalledKind::Webhook;
+            let closed = callers.iter().any(|it| it.closed);
+            let grade = match closed {
+                false => graded(outage.happens, Severity::Info, Severity::Info),
+                true if is_gpustack || is_webhook && blocks_pods => {
+                    graded(outage.happens, Severity::Unsafe, Severity::AtRisk)
+                }
+                true => graded(outage.lasts, Severity::Unsafe, Severity::AtRisk)
+                    .or_else(|| graded(outage.happens, Severity::AtRisk, Severity::Info)),
+            };
+            let Some((severity, certainty)) = grade else { continue };
+            let name = configured
+                .first()
+                .filter(|_| is_webhook)
+                .map_or(first.name, |it| &it.configuration.metadata.name);
+            let has_api = outage.callers.iter().any(|it| it.kind == CalledKind::ApiService);
+            let noun = if is_webhook && has_api { "webhooks and APIs" } else { noun };
+            let message = format!(
+                "the {noun} of {} {} down {when}",
+                key.name,
+                verb(certainty, "are", "may be")
+            );
+            let names = Vec::from_iter(callers.iter().map(|it| it.name.to_owned()));
+            let mut item = finding(code, severity, certainty, object(object_kind, "", name), message)
+                .fact(format!("Service {namespace}/{service} serves {}", listed(&names)))
+                .so(match closed {
+                    true => "the API server rejects the requests that need them, including those of the upgrade itself",
+                    false => "the API server skips them during that time",
+                })
+                .fix(self.outage_remedy(&key, code));
+            if is_webhook {
+                let affected = admission::affected_requests(self.snapshot, &webhooks);
+                item.evidence.extend(affected.iter().map(|request| format!("rejected: {request}")));
+            }
+            found.push(item);
+        }
+        found
+    }
+}

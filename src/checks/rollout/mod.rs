@@ -1,0 +1,375 @@
+//! Builds the result of `rollout-preflight` from simulated rollouts.
+//!
+//! The rollouts of one change form a group that is simulated together. With `-A`, each workload is
+//! a group of its own. `fixes` searches for patches that let stalled rollouts finish, and
+//! `findings` grades the results.
+
+mod findings;
+pub mod fixes;
+#[cfg(test)]
+mod tests;
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
+use std::time::Duration;
+
+use crate::cluster::kinds::Kind;
+use crate::cluster::objects::Meta;
+use crate::cluster::snapshot::{Assumed, NotRead, Reason, Scope, Snapshot};
+use crate::document::action::Command;
+use crate::document::finding::{Certainty, Finding, ObjectRef, Verdict};
+use crate::document::gap::Gap;
+use crate::document::header::Header;
+use crate::document::rollout::{
+    CountRange, RolloutFix, RolloutOutcome, RolloutPreflight, RolloutRow, TimelinePoint,
+};
+use crate::document::seconds::Seconds;
+use crate::gpustack::install::{self, Found, Install};
+use crate::kubernetes::called::{self, Answering};
+use crate::kubernetes::scheduling::Placement;
+use crate::kubernetes::startup;
+use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::simulation::rollout::{Predicted, Rollout, Simulator, Step, Strategy};
+use crate::simulation::trace::Outcomes;
+
+use super::assessed::{self, Request};
+use super::{acceptance, object};
+
+pub use findings::crowding;
+use fixes::Fix;
+
+/// A change that the API server has stored, and that the controllers have yet to roll out.
+#[derive(Debug)]
+pub struct Change {
+    pub snapshot: Snapshot,
+    pub rollouts: Vec<Rollout>,
+    /// The workloads whose template stays the same.
+    pub unchanged: Vec<WorkloadKey>,
+    /// The objects that the API server rejects, with its message.
+    pub rejected: Vec<(WorkloadKey, String)>,
+    /// The workloads that cannot create their additional replicas, with the reason.
+    pub not_created: Vec<(WorkloadKey, String)>,
+}
+
+impl Change {
+    /// Returns the change that leaves a cluster as it is.
+    pub fn none(snapshot: &Snapshot) -> Self {
+        let (rollouts, unchanged, rejected, not_created) = Default::default();
+        Self { snapshot: snapshot.clone(), rollouts, unchanged, rejected, not_created }
+    }
+
+    /// Adds a restart of a workload, unless the change replaces its pods anyway.
+    pub fn restart(&mut self, key: &WorkloadKey) {
+        self.unchanged.retain(|it| it != key);
+        match self.rollouts.iter_mut().find(|it| it.key() == *key) {
+            Some(rollout) => rollout.replaces_pods = true,
+            None => self.rollouts.extend(Rollout::restart(&self.snapshot, key)),
+        }
+    }
+}
+
+/// The arguments of a rollout preflight.
+#[derive(Debug)]
+pub struct Options<'a> {
+    /// The scope in which every other workload is restarted on its own.
+    pub each: Option<Scope>,
+    pub max_downtime: Option<Duration>,
+    pub request: &'a Request,
+}
+
+/// Collects the rows, findings and gaps of all groups.
+struct Assessment<'a> {
+    /// The cluster before the change.
+    original: &'a Snapshot,
+    snapshot: &'a Snapshot,
+    simulator: &'a Simulator<'a>,
+    installs: Vec<Install<'a>>,
+    options: &'a Options<'a>,
+    rows: Vec<RolloutRow>,
+    findings: Vec<Finding>,
+    gaps: BTreeSet<Gap>,
+}
+
+/// Predicts the rollouts of a change of the cluster `original`.
+pub fn assess(original: &Snapshot, change: Change, options: &Options<'_>) -> RolloutPreflight {
+    let Change { snapshot, rollouts, unchanged, rejected, not_created } = change;
+    let simulator = Simulator::new(Placement::new(&snapshot));
+    let installs = match install::find(original, None, None) {
+        Found::One(install) => vec![install],
+        Found::Several(installs) => installs,
+        Found::None | Found::Unknown(_) => Vec::new(),
+    };
+    let (rows, findings, gaps) = Default::default();
+    let mut assessment = Assessment {
+        original,
+        snapshot: &snapshot,
+        simulator: &simulator,
+        installs,
+        options,
+        rows,
+        findings,
+        gaps,
+    };
+    let mut taken: BTreeSet<WorkloadKey> = rollouts.iter().map(Rollout::key).collect();
+    assessment.add_group(rollouts);
+    for (key, why) in &rejected {
+        assessment.add_rejected(key, why);
+        taken.insert(key.clone());
+    }
+    assessment
+        .findings
+        .extend(not_created.iter().map(|(key, why)| findings::not_created(key, why)));
+    if let Some(scope) = &options.each {
+        for key in assessment.workloads_in(scope).iter().filter(|key| !taken.contains(key)) {
+            assessment.add_group(Vec::from_iter(Rollout::restart(&snapshot, key)));
+        }
+    }
+    assessment.into_document(unchanged.iter().map(reference).collect())
+}
+
+fn reference(key: &WorkloadKey) -> ObjectRef {
+    object(&key.kind, &key.namespace, &key.name)
+}
+
+impl Assessment<'_> {
+    fn workloads_in(&mut self, scope: &Scope) -> Vec<WorkloadKey> {
+        let mut keys = Vec::new();
+        for (kind, coverage) in workload_coverage(self.snapshot, scope) {
+            if let Err(missing) = coverage {
+                let what = format!("which {} there are", kind.info().plural);
+                self.gaps.insert(Gap::unread(what, &missing).decisive());
+            }
+            let in_scope =
+                |meta: &&Meta| !matches!(scope, Scope::Namespace(it) if *it != *meta.namespace);
+            keys.extend(self.snapshot.objects.metas(kind).filter(in_scope).map(|meta| {
+                WorkloadKey {
+                    kind: kind.info().kind.to_owned(),
+                    namespace: meta.namespace.to_string(),
+                    name: meta.name.clone(),
+                }
+            }));
+        }
+        keys
+    }
+
+    fn startup(&self, key: &WorkloadKey) -> Option<Seconds> {
+        startup::estimate(self.simulator.pods_of(key)).map(Seconds::from)
+    }
+
+    /// Estimates an outage that ends when a new pod is Ready. That pod may wait for an old one.
+    fn downtime(&self, rollout: &Rollout) -> Option<Seconds> {
+        let template = rollout.previous.as_ref()?.template();
+        Some(self.startup(&rollout.key())? + Seconds::new(0, startup::shutdown(&template.spec)))
+    }
+
+    fn add_group(&mut self, mut rollouts: Vec<Rollout>) {
+        if rollouts.is_empty() {
+            return;
+        }
+        for rollout in &mut rollouts {
+            let startup = self.startup(&rollout.key());
+            rollout.startup_seconds = startup.map(|it| it.least.midpoint(it.most).into());
+        }
+        let prediction = self.simulator.predict(&rollouts);
+        let fixes = fixes::for_stalls(self.simulator, &rollouts, &prediction.rollouts);
+        for (index, (rollout, predicted)) in rollouts.iter().zip(&prediction.rollouts).enumerate() {
+            self.add_gaps(rollout, predicted);
+            if !rollout.replaces_pods && predicted.stalls == Outcomes::Never {
+                continue;
+            }
+            let fix = fixes.get(&index);
+            self.rows.push(self.row(rollout, predicted, fix));
+            let found = [
+                self.stall(rollout, predicted, fix),
+                self.outage(rollout, predicted),
+                self.broken_spread(&rollouts, index, predicted),
+                findings::preemption(rollout, predicted),
+            ];
+            self.findings.extend(found.into_iter().flatten());
+        }
+        for outage in &prediction.outages {
+            let found = self.unserved(&rollouts, outage);
+            self.findings.extend(found);
+        }
+        self.gaps.extend(prediction.gaps);
+    }
+
+    /// Records the unread objects that decide a rollout, or what its outage takes down.
+    fn add_gaps(&mut self, rollout: &Rollout, predicted: &Predicted) {
+        let WorkloadKey { kind: own_kind, namespace, name } = &rollout.key();
+        let scope = Scope::Namespace(namespace.clone());
+        let mut add = |what: String, missing: &NotRead| {
+            self.gaps.insert(Gap::unread(what, missing).decisive())
+        };
+        for (kind, coverage) in workload_coverage(self.original, &scope) {
+            if let Some(missing) = coverage.err().filter(|_| kind.info().kind == own_kind) {
+                add(format!("the update strategy of {name}"), &missing);
+            }
+        }
+        if let Err(missing) = self.snapshot.pods.covered(&scope) {
+            add(format!("which pods {name} has"), &missing);
+        }
+        if let Err(missing) = self.snapshot.nodes.all() {
+            add(format!("where the new pods of {name} fit"), &missing);
+        }
+        if predicted.goes_down == Outcomes::Never {
+            return;
+        }
+        let callers =
+            called::called(self.snapshot).into_iter().filter(|it| it.service.0 == namespace);
+        let services = callers.filter_map(|it| match called::answering(self.snapshot, &it) {
+            Answering::Unknown(missing) => Some(missing),
+            _ => None,
+        });
+        for missing in called::unread(self.snapshot).into_iter().map(|(_, it)| it).chain(services) {
+            add(format!("whether {name} serves a webhook or an API"), &missing);
+        }
+    }
+
+    /// Counts a workload's Ready pods before the change, which may have scaled it down since.
+    fn ready_before(&self, key: &WorkloadKey) -> Vec<String> {
+        let pods = self.original.pods.seen_in(&key.namespace);
+        let ready = pods.filter(|pod| pod.ready() && self.original.runs(pod));
+        let own = ready.filter(|pod| workloads::key(self.original, pod).as_ref() == Some(key));
+        own.map(|pod| pod.node_name.to_string()).collect()
+    }
+
+    fn row(&self, rollout: &Rollout, predicted: &Predicted, fix: Option<&Fix>) -> RolloutRow {
+        let key = rollout.key();
+        let was_scaled =
+            rollout.previous.as_ref().is_some_and(|it| it.replicas() > rollout.workload.replicas());
+        let ends =
+            predicted.goes_down != Outcomes::Never && predicted.stays_down == Outcomes::Never;
+        let point =
+            |it: &Step| TimelinePoint { seconds: it.seconds, ready: it.ready, updated: it.updated };
+        RolloutRow {
+            strategy: strategy_in_words(rollout, predicted.strategy),
+            outcome: match predicted.stalls {
+                Outcomes::Never => RolloutOutcome::Finishes,
+                Outcomes::Sometimes | Outcomes::Always => RolloutOutcome::Stalls,
+            },
+            certainty: predicted.stalls.certainty().unwrap_or(Certainty::Certain),
+            why: predicted.worst.stall.as_ref().map(ToString::to_string),
+            replicas: predicted.replicas,
+            before: if was_scaled { self.ready_before(&key).len() } else { predicted.before },
+            lowest: predicted.lowest,
+            after: count_range(&predicted.after),
+            node_count: count_range(&predicted.nodes),
+            nodes: predicted.worst.nodes.clone(),
+            downtime_seconds: self.downtime(rollout).filter(|_| ends),
+            startup_seconds: self.startup(&key),
+            timeline: predicted.worst.timeline.iter().map(point).collect(),
+            fix: fix.map(|fix| RolloutFix {
+                command: Command::new(&self.options.request.kubectl, fix.action.clone()),
+                lowest: fix.result.lowest,
+                downtime_seconds: self
+                    .downtime(rollout)
+                    .filter(|_| fix.result.goes_down != Outcomes::Never),
+            }),
+            kind: key.kind,
+            namespace: key.namespace,
+            name: key.name,
+        }
+    }
+
+    fn add_rejected(&mut self, key: &WorkloadKey, why: &str) {
+        self.findings.push(findings::rejected(key, why));
+        if !matches!(key.kind.as_str(), "Deployment" | "StatefulSet" | "DaemonSet") {
+            return;
+        }
+        let nodes = self.ready_before(key);
+        let (ready, distinct) = (nodes.len(), BTreeSet::from_iter(&nodes).len());
+        self.rows.push(RolloutRow {
+            kind: key.kind.clone(),
+            namespace: key.namespace.clone(),
+            name: key.name.clone(),
+            strategy: String::new(),
+            outcome: RolloutOutcome::Rejected,
+            certainty: Certainty::Certain,
+            why: Some(why.to_owned()),
+            replicas: self.simulator.pods_of(key).len(),
+            before: ready,
+            lowest: ready,
+            after: count_range(&(ready..=ready)),
+            node_count: count_range(&(distinct..=distinct)),
+            nodes,
+            downtime_seconds: None,
+            startup_seconds: None,
+            timeline: vec![TimelinePoint { seconds: 0, ready, updated: 0 }],
+            fix: None,
+        });
+    }
+
+    fn into_document(mut self, unchanged: Vec<ObjectRef>) -> RolloutPreflight {
+        let request = self.options.request;
+        let mut seen = BTreeSet::new();
+        self.findings.sort_by_key(|finding| Reverse(finding.severity));
+        self.findings.retain(|finding| seen.insert((finding.code, finding.object.clone())));
+        let about = match self.rows.as_slice() {
+            [row] => object(&row.kind, &row.namespace, &row.name),
+            _ => object("Cluster", "", "cluster"),
+        };
+        let (mut findings, not_assessed, _) =
+            assessed::conclude(self.findings, &self.gaps, &about, request);
+        acceptance::mark(self.snapshot, &request.accept, &mut findings);
+        let mut severities = BTreeMap::new();
+        for finding in findings.iter().rev().filter(|finding| finding.counts()) {
+            severities.insert(&finding.object, finding.severity);
+        }
+        self.rows.sort_by_cached_key(|row| {
+            let severity = severities.get(&object(&row.kind, &row.namespace, &row.name)).copied();
+            let is_down = row.lowest == 0 && row.before > 0;
+            Reverse((row.outcome, row.certainty, is_down, severity, row.downtime_seconds))
+        });
+        let install = self.installs.first().filter(|_| self.installs.len() == 1);
+        let mut header: Header = assessed::header("RolloutPreflight", self.snapshot, install);
+        header.assumed.extend((!self.rows.is_empty()).then(|| Assumed {
+            what: "the new pods start and become Ready".to_owned(),
+            why: "a manifest does not tell whether its image exists and works".to_owned(),
+            given: false,
+        }));
+        let verdict = Verdict::of(&findings);
+        RolloutPreflight { header, verdict, rollouts: self.rows, unchanged, findings, not_assessed }
+    }
+}
+
+/// Returns whether each kind of workload was read. A workload that was inferred from its pods has
+/// no update strategy, so it does not count as read.
+fn workload_coverage(snapshot: &Snapshot, scope: &Scope) -> [(Kind, Result<(), NotRead>); 3] {
+    let inferred = |kind| {
+        let in_scope = |namespace: &str| !matches!(scope, Scope::Namespace(it) if it != namespace);
+        let reason = if snapshot.refused() { Reason::Forbidden } else { Reason::NotInFiles };
+        match snapshot.inferred.iter().any(|it| it.0 == kind && in_scope(&it.1)) {
+            true => Err(NotRead { kind, scope: scope.clone(), reason }),
+            false => Ok(()),
+        }
+    };
+    [
+        (Kind::Deployment, snapshot.deployments.covered(scope)),
+        (Kind::StatefulSet, snapshot.stateful_sets.covered(scope)),
+        (Kind::DaemonSet, snapshot.daemon_sets.covered(scope)),
+    ]
+    .map(|(kind, coverage)| (kind, coverage.and_then(|()| inferred(kind))))
+}
+
+fn count_range(range: &RangeInclusive<usize>) -> CountRange {
+    CountRange { least: *range.start(), most: *range.end() }
+}
+
+fn strategy_in_words(rollout: &Rollout, strategy: Strategy) -> String {
+    match strategy {
+        _ if rollout.previous.is_none() => "new".to_owned(),
+        Strategy::Rolling { surge, unavailable: 0 } => format!("surge {surge}"),
+        Strategy::Rolling { surge: 0, unavailable }
+        | Strategy::Ordered { partition: 0, unavailable } => {
+            format!("{unavailable} at a time")
+        }
+        Strategy::Rolling { surge, unavailable } => format!("surge {surge}, {unavailable} down"),
+        Strategy::Ordered { partition, .. } => format!("partition {partition}"),
+        Strategy::Recreate => "Recreate".to_owned(),
+        Strategy::OnDelete => "OnDelete".to_owned(),
+        Strategy::Paused => "paused".to_owned(),
+        Strategy::ScaleUp => "scale-up".to_owned(),
+    }
+}

@@ -1,0 +1,201 @@
+//! `rollout-preflight`: predicts whether rollouts finish, and what goes down during them.
+
+use std::collections::BTreeSet;
+
+use clap::Args;
+
+use crate::checks::assessed::Request;
+use crate::checks::rollout::{self, Change, Options};
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::kinds::Kind;
+use crate::cluster::snapshot::{Scope, Snapshot};
+use crate::document::accepted::Accepted;
+use crate::document::codes::Code;
+use crate::document::finding::Verdict;
+use crate::document::rollout::RolloutPreflight;
+use crate::gpustack::install::Found;
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::remediation::what_if::Invocation;
+
+use crate::commands::common::answer::{Given, Question};
+use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::{
+    self, DowntimeFlags, FailOn, OutputFlags, SourceFlags, WithFlags,
+};
+use crate::commands::common::rights::Rights;
+use crate::commands::common::with;
+use crate::commands::reading::whole;
+
+const KINDS: [Kind; 3] = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet];
+
+/// Arguments of `rollout-preflight`.
+#[derive(Args, Clone, Debug)]
+#[command(
+    after_help = "Exit codes: 0 safe; 1 at-risk or unsafe (see --fail-on); 2 usage; 3 unknown, or \
+        the cluster or a file cannot be read."
+)]
+pub struct RolloutPreflightArgs {
+    /// Workloads that restart together
+    ///
+    /// Without any and without --with, each workload of the namespace is checked on its own.
+    #[arg(value_name = "KIND/NAME")]
+    pub workloads: Vec<String>,
+
+    /// Check each workload of every namespace on its own
+    #[arg(short = 'A', long, visible_alias = "all-namespaces")]
+    pub all: bool,
+
+    /// Exit 1 on at-risk, unsafe, blocked or never
+    #[arg(long, value_parser = flags::drain_verdict(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
+    pub fail_on: FailOn,
+
+    /// Ignore these findings in the verdict
+    ///
+    /// Separate several with commas.
+    #[arg(long, value_name = "CODE[=NAME]", value_parser = flags::accepted, value_delimiter = ',', help_heading = "Verdict")]
+    pub accept: Vec<Accepted>,
+
+    /// The outages that are tolerated.
+    #[command(flatten)]
+    pub downtime: DowntimeFlags,
+
+    /// Where the objects come from.
+    #[command(flatten)]
+    pub source: SourceFlags,
+
+    /// The change.
+    #[command(flatten)]
+    pub with: WithFlags,
+
+    /// How the answer is printed.
+    #[command(flatten)]
+    pub output: OutputFlags,
+}
+
+impl RolloutPreflightArgs {
+    /// Resolves the named workloads. With `-A`, a name may be in any namespace.
+    fn named(&self, snapshot: &Snapshot, namespace: &str) -> Result<Vec<WorkloadKey>, Failure> {
+        if self.workloads.is_empty() {
+            return Ok(Vec::new());
+        }
+        let resolve =
+            |namespace: &str, words: &[String]| Invocation::workloads(snapshot, namespace, words);
+        let found = match self.all {
+            false => resolve(namespace, &self.workloads),
+            true => self.workloads.chunks(1).try_fold(Vec::new(), |mut found, word| {
+                let metas = KINDS.iter().flat_map(|kind| snapshot.objects.metas(*kind));
+                let namespaces = BTreeSet::from_iter(metas.map(|meta| meta.namespace.as_str()));
+                let keys = namespaces.into_iter().flat_map(|it| resolve(it, word)).flatten();
+                let keys = Vec::from_iter(keys);
+                found.extend(if keys.is_empty() { resolve(namespace, word)? } else { keys });
+                Ok(found)
+            }),
+        };
+        let scope = Scope::Namespace(namespace.to_owned());
+        found.map_err(|why| {
+            match KINDS.iter().any(|kind| snapshot.objects.covered(*kind, &scope)) {
+                true => Failure::usage(why, None),
+                false => Failure::unreadable(
+                    why,
+                    Some("--explain-rbac prints the permissions that it needs".to_owned()),
+                ),
+            }
+        })
+    }
+}
+
+impl Question for RolloutPreflightArgs {
+    type Document = RolloutPreflight;
+
+    const NAME: &'static str = "rollout-preflight";
+    const FORETELLS: bool = true;
+    const ABOUT_INSTALL: bool = false;
+    const APPLIES_CHANGES: bool = true;
+
+    fn given(&self) -> Given<'_> {
+        Given {
+            source: &self.source,
+            with: &self.with.with,
+            release: None,
+            output: &self.output,
+            accept: &self.accept,
+            fail_on: Some(self.fail_on),
+            watch: false,
+            since: None,
+            metrics_to: None,
+        }
+    }
+
+    fn rights(&self) -> Rights {
+        whole::rights()
+    }
+
+    fn words(&self) -> Vec<String> {
+        let changes = self.with.with.iter().flat_map(|it| ["--with".to_owned(), it.clone()]);
+        self.workloads
+            .iter()
+            .cloned()
+            .chain(self.all.then(|| "-A".to_owned()))
+            .chain(changes)
+            .collect()
+    }
+
+    fn is_blocked(document: &RolloutPreflight) -> bool {
+        let mut open = document.findings.iter().filter(|finding| finding.counts());
+        open.any(|finding| matches!(finding.code, Code::RolloutStalls | Code::RolloutRejected))
+    }
+
+    async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+        whole::read(connection).await
+    }
+
+    fn assess(
+        &self,
+        snapshot: &Snapshot,
+        found: &Found<'_>,
+        request: &Request,
+    ) -> Result<(RolloutPreflight, Verdict), Failure> {
+        let connection =
+            ConnectionFlags { namespace: request.namespace.clone(), ..ConnectionFlags::default() };
+        self.assess_in_context(snapshot, found, request, &connection)
+    }
+
+    fn assess_in_context(
+        &self,
+        snapshot: &Snapshot,
+        _: &Found<'_>,
+        request: &Request,
+        connection: &ConnectionFlags,
+    ) -> Result<(RolloutPreflight, Verdict), Failure> {
+        let invocation = with::invocation(snapshot, connection).for_workloads();
+        let namespace = invocation.namespace();
+        let mut change = match self.with.with.as_slice() {
+            [] => Change::none(snapshot),
+            changes => {
+                invocation.stage(snapshot, changes).map_err(|why| Failure::usage(why, None))?
+            }
+        };
+        for key in self.named(&change.snapshot, namespace)? {
+            change.restart(&key);
+        }
+        let each = match (self.workloads.is_empty(), self.all, self.with.with.is_empty()) {
+            (true, true, _) => Some(Scope::Cluster),
+            (true, false, true) => Some(Scope::Namespace(namespace.to_owned())),
+            _ => None,
+        };
+        let options =
+            Options { each: each.clone(), max_downtime: self.downtime.max_downtime, request };
+        let document = rollout::assess(snapshot, change, &options);
+        if document.rollouts.is_empty()
+            && document.verdict == Verdict::Safe
+            && matches!(each, Some(Scope::Namespace(_)))
+        {
+            return Err(Failure::usage(
+                format!("namespace {namespace} has no Deployment, StatefulSet or DaemonSet"),
+                Some("name another with -n, or check all with -A".to_owned()),
+            ));
+        }
+        let verdict = document.verdict;
+        Ok((document, verdict))
+    }
+}

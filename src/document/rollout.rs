@@ -1,0 +1,122 @@
+//! The result of `rollout-preflight`.
+
+use serde::Serialize;
+
+use crate::document::action::Command;
+use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
+use crate::document::header::Header;
+use crate::document::seconds::Seconds;
+
+/// What some rollouts do.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct RolloutPreflight {
+    #[serde(flatten)]
+    pub header: Header,
+    /// The overall result.
+    pub verdict: Verdict,
+    /// The rollouts, worst first.
+    pub rollouts: Vec<RolloutRow>,
+    /// The workloads in the change that do not restart.
+    pub unchanged: Vec<ObjectRef>,
+    /// Findings, worst first.
+    pub findings: Vec<Finding>,
+    /// Checks that could not be made.
+    pub not_assessed: Vec<NotAssessed>,
+}
+
+/// How a rollout ends, from best to worst.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "kebab-case")]
+pub enum RolloutOutcome {
+    /// All new pods become Ready.
+    Finishes,
+    /// It stops before that, and does not go on by itself.
+    Stalls,
+    /// The API server rejects the change of the workload.
+    Rejected,
+}
+
+/// The smallest and the largest number in the simulations.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub struct CountRange {
+    /// The smallest number.
+    pub least: usize,
+    /// The largest number.
+    pub most: usize,
+}
+
+/// The rollout of one workload.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct RolloutRow {
+    /// `Deployment`, `StatefulSet` or `DaemonSet`.
+    pub kind: String,
+    /// Namespace of the workload.
+    pub namespace: String,
+    /// Name of the workload.
+    pub name: String,
+    /// The update strategy in words, such as `surge 1`; empty if the change is rejected.
+    pub strategy: String,
+    /// How it ends. If several outcomes are possible, this is the worst.
+    pub outcome: RolloutOutcome,
+    /// Whether the outcome is the only possible one.
+    pub certainty: Certainty,
+    /// Why it stalls or is rejected; `null` if it finishes.
+    pub why: Option<String>,
+    /// The number of pods that the workload should have.
+    pub replicas: usize,
+    /// Ready pods before the rollout.
+    pub before: usize,
+    /// The lowest number of Ready pods, in the worst case.
+    pub lowest: usize,
+    /// Ready pods at the end.
+    pub after: CountRange,
+    /// The number of nodes that run those pods.
+    pub node_count: CountRange,
+    /// The node of each Ready pod at the end of the worst simulation.
+    pub nodes: Vec<String>,
+    /// How long it has no Ready pod; absent if there is no outage, if its duration is unknown, or if
+    /// it does not end by itself.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub downtime_seconds: Option<Seconds>,
+    /// How long its pods took to become Ready; absent if none shows that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub startup_seconds: Option<Seconds>,
+    /// Its Ready pods during the worst simulation.
+    pub timeline: Vec<TimelinePoint>,
+    /// A change with which it finishes; absent if it needs none, or none was found.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub fix: Option<RolloutFix>,
+}
+
+/// A workload's Ready pods from some moment on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub struct TimelinePoint {
+    /// The estimated time since the start. Without `startupSeconds`, it gives only the order.
+    pub seconds: u64,
+    /// Ready pods.
+    pub ready: usize,
+    /// Those of them that have the new template.
+    pub updated: usize,
+}
+
+/// A simulated fix for a rollout that stalls.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct RolloutFix {
+    /// The command.
+    #[cfg_attr(test, schemars(with = "String"))]
+    pub command: Command,
+    /// The lowest number of Ready pods with the fix.
+    pub lowest: usize,
+    /// How long the workload then has no Ready pod; absent if it keeps one, or if that is unknown.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub downtime_seconds: Option<Seconds>,
+}

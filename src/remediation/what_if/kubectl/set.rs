@@ -1,0 +1,65 @@
+//! `kubectl set image`, `set env` and `set resources` (`k8s.io/kubectl/pkg/cmd/set`).
+
+use serde_json::{Value, json};
+
+use crate::remediation::what_if::edit::{Edit, text};
+
+use super::args::{Objects, Set};
+use super::targets::Targets;
+
+pub(super) fn edits(targets: &Targets<'_>, set: &Set) -> Result<Vec<Edit>, String> {
+    match set {
+        Set::Image(objects) => {
+            let (objects, pairs) = split(objects);
+            targets.change(&objects, None, |_, object| {
+                pairs.iter().try_for_each(|pair| {
+                    let (name, image) = pair.split_once('=').ok_or("write CONTAINER=IMAGE")?;
+                    for_containers(object, name, |it| it["image"] = image.into())
+                })
+            })
+        }
+        Set::Env { objects, containers } => {
+            // Snapshots hold no variables, so any variable counts as a change.
+            let variable = json!([{"name": "changed"}]);
+            targets.change(&split(objects).0, None, |_, object| {
+                for_containers(object, containers, |it| it["env"] = variable.clone())
+            })
+        }
+        Set::Resources { objects, containers, requests, limits } => {
+            let amounts =
+                json!({"resources": {"requests": amounts(requests)?, "limits": amounts(limits)?}});
+            targets.change(objects, None, |_, object| {
+                for_containers(object, containers, |it| json_patch::merge(it, &amounts))
+            })
+        }
+    }
+}
+
+/// Separates the objects from the `KEY=VALUE` and `KEY-` arguments that follow them.
+fn split(objects: &Objects) -> (Objects, Vec<String>) {
+    let words = objects.words.iter().cloned();
+    let (pairs, words) = words.partition(|word| word.contains('=') || word.ends_with('-'));
+    (Objects { words, ..objects.clone() }, pairs)
+}
+
+fn amounts(pairs: &[String]) -> Result<Value, String> {
+    let pairs =
+        pairs.iter().map(|pair| pair.split_once('=').ok_or("write RESOURCE=AMOUNT".to_owned()));
+    pairs.collect()
+}
+
+/// Changes the containers with this name, or all for `*`.
+fn for_containers(
+    object: &mut Value,
+    name: &str,
+    change: impl Fn(&mut Value),
+) -> Result<(), String> {
+    let spec = object.pointer_mut("/spec/template/spec").and_then(Value::as_object_mut);
+    let lists = spec.ok_or("it has no pod template")?.iter_mut();
+    let lists = lists.filter(|(key, _)| matches!(key.as_str(), "containers" | "initContainers"));
+    let containers = lists.filter_map(|(_, list)| list.as_array_mut()).flatten();
+    let mut selected = containers.filter(|it| name == "*" || text(&it["name"]) == name).peekable();
+    selected.peek().ok_or_else(|| format!("unable to find container named \"{name}\""))?;
+    selected.for_each(change);
+    Ok(())
+}

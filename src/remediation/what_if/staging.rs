@@ -1,0 +1,185 @@
+//! Applies a change up to the moment at which its rollouts start, for `rollout-preflight`.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::checks::rollout::Change;
+use crate::cluster::kinds::Kind;
+use crate::cluster::snapshot::{Assumed, Snapshot};
+use crate::document::words::{NAMED, some_of};
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::rollout::{Rollout, Workload};
+
+use super::controllers::{self, rollout};
+use super::edit::Edit;
+use super::kubectl::{self, Effect};
+use super::manifest::{self, Manifests, Omitted, Skipped};
+use super::{Invocation, input, validation};
+
+impl Invocation {
+    /// Stores all changes as if they were applied at once, and returns the rollouts that follow.
+    ///
+    /// # Errors
+    /// Fails if a change cannot be read or simulated. What the API server rejects is no error.
+    pub fn stage(&self, snapshot: &Snapshot, changes: &[String]) -> Result<Change, String> {
+        let mut staging = Staging::new(snapshot);
+        for given in changes {
+            if input::is_path(given) {
+                let staged = self.manifests(given).and_then(|it| staging.apply(&it));
+                staged.map_err(|why| format!("cannot assume {}: {why}", input::name(given)))?;
+                continue;
+            }
+            for line in kubectl::lines(given) {
+                let staged =
+                    kubectl::parse(&staging.snapshot, &line, self).and_then(|it| match it {
+                        Effect::Edits(edits) => staging.store(edits),
+                        Effect::Apply(manifests) => staging.apply(&manifests),
+                    });
+                staged.map_err(|why| {
+                    format!("cannot assume `{}`: {why}", kubectl::redacted(&line))
+                })?;
+            }
+        }
+        Ok(staging.finish())
+    }
+}
+
+struct Staging<'a> {
+    original: &'a Snapshot,
+    snapshot: Snapshot,
+    /// The workloads that were edited, each with whether a field that snapshots drop was set.
+    edited: BTreeMap<WorkloadKey, bool>,
+    /// The workloads whose manifest replaced their template.
+    replaced: BTreeSet<WorkloadKey>,
+    rejected: Vec<(WorkloadKey, String)>,
+    skipped: Skipped,
+}
+
+impl<'a> Staging<'a> {
+    fn new(original: &'a Snapshot) -> Self {
+        let (edited, replaced, rejected, skipped) = Default::default();
+        Self { original, snapshot: original.clone(), edited, replaced, rejected, skipped }
+    }
+
+    fn apply(&mut self, manifests: &Manifests) -> Result<(), String> {
+        self.skipped.add(&manifests.skipped);
+        let whole = manifests.objects.iter().filter(|it| manifest::has_whole_template(it));
+        self.replaced.extend(whole.map(Edit::workload));
+        let mut edits = manifests.merged(&self.snapshot, Omitted::Removed)?;
+        // Helm creates new webhooks last, when the pods that serve them exist.
+        edits.retain(|it| {
+            !manifest::intercepts_requests(it.kind) || it.current(&self.snapshot).is_some()
+        });
+        self.store(edits)
+    }
+
+    fn store(&mut self, edits: Vec<Edit>) -> Result<(), String> {
+        let mut admitted = Vec::new();
+        for edit in edits {
+            let key = edit.workload();
+            match validation::admit(&self.snapshot, edit) {
+                Ok(edit) => admitted.push(edit),
+                Err(why) => self.rejected.push((key, why)),
+            }
+        }
+        let (snapshot, affected) = controllers::store_all(&self.snapshot, &admitted)?;
+        self.snapshot = snapshot;
+        for key in affected {
+            self.edited.entry(key).or_default();
+        }
+        for edit in admitted.iter().filter(|edit| edit.sets_unread_template_field()) {
+            self.edited.insert(edit.workload(), true);
+        }
+        Ok(())
+    }
+
+    fn finish(mut self) -> Change {
+        let (mut rollouts, mut unchanged, mut not_created) = (Vec::new(), Vec::new(), Vec::new());
+        for (key, restart) in std::mem::take(&mut self.edited) {
+            let previous = Workload::find(self.original, &key);
+            let update = rollout::requested(self.original, &self.snapshot, &key, restart);
+            // A Deployment scales its old ReplicaSet first, even if its template changes, too
+            // (`pkg/controller/deployment/deployment_controller.go`, syncDeployment).
+            let is_new = previous.is_none() && Workload::find(&self.snapshot, &key).is_some();
+            let scales = !is_new && (update.is_none() || key.kind == "Deployment");
+            let scaled = controllers::prepare(self.original, &mut self.snapshot, &key, scales);
+            let Some(workload) = Workload::find(&self.snapshot, &key) else { continue };
+            match (previous, update) {
+                (None, _) => rollouts.push(Rollout::update(None, workload)),
+                (previous, Some(_)) => rollouts.push(Rollout::update(previous, workload)),
+                (Some(previous), None) => {
+                    not_created.extend(scaled.err().map(|why| (key.clone(), why)));
+                    if workload.replicas() > previous.replicas() {
+                        rollouts.push(Rollout::scale_up(workload));
+                    }
+                    unchanged.push(key);
+                }
+            }
+        }
+        let assumed = self.assumptions(&rollouts);
+        self.snapshot.assumed.extend(assumed);
+        Change {
+            snapshot: self.snapshot,
+            rollouts,
+            unchanged,
+            rejected: self.rejected,
+            not_created,
+        }
+    }
+
+    /// Names the workloads of which the snapshot does not tell what their manifest changes.
+    fn assumptions(&self, rollouts: &[Rollout]) -> Vec<Assumed> {
+        let (mut may_not_restart, mut may_keep_fields) = (Vec::new(), Vec::new());
+        for rollout in rollouts.iter().filter(|it| self.replaced.contains(&it.key())) {
+            let Some(previous) = &rollout.previous else { continue };
+            let (before, after) = (previous.template(), rollout.workload.template());
+            if !before.metadata.digest.is_known() && rollout::same_template(before, after) {
+                may_not_restart.push(rollout.key().name);
+            }
+            if previous.metadata().managed_fields.edited_fields().is_none()
+                && manifest::omits_fields(before, after)
+            {
+                may_keep_fields.push(rollout.key().name);
+            }
+        }
+        let about = |names: &[String], what: &str, why: &str| {
+            (!names.is_empty())
+                .then(|| (what.replace("{}", &some_of(names, NAMED)), why.to_owned()))
+        };
+        let notes = [
+            about(
+                &may_not_restart,
+                "a restart of {}",
+                "the snapshot is too old to compare whole pod templates",
+            ),
+            about(
+                &may_keep_fields,
+                "the fields that the manifest of {} omits are removed",
+                "without managedFields, it is not known whether a later edit set them",
+            ),
+            self.skipped.summary().map(|what| (what, "follows from --with".to_owned())),
+        ];
+        notes.into_iter().flatten().map(|(what, why)| Assumed { what, why, given: false }).collect()
+    }
+}
+
+impl Invocation {
+    /// Resolves `KIND/NAME…` or `KIND NAME…` to workloads in a namespace.
+    ///
+    /// # Errors
+    /// Fails if an object does not exist, or cannot be rolled out.
+    pub fn workloads(
+        snapshot: &Snapshot,
+        namespace: &str,
+        words: &[String],
+    ) -> Result<Vec<WorkloadKey>, String> {
+        let edits = kubectl::named(snapshot, namespace, words)?;
+        let rolls = |kind| matches!(kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet);
+        match edits.iter().find(|edit| !rolls(edit.kind)) {
+            Some(edit) => Err(format!(
+                "{} have no rollouts; name a Deployment, a StatefulSet or a DaemonSet",
+                edit.kind.info().plural
+            )),
+            None => Ok(edits.iter().map(Edit::workload).collect()),
+        }
+    }
+}

@@ -1,0 +1,215 @@
+//! Renders the result of `rollout-preflight`.
+
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::rollout::{CountRange, RolloutOutcome, RolloutPreflight, RolloutRow};
+use crate::document::words::{NAMED, agreeing, counted, opening, sentence, some_of};
+use crate::render::accepted::reminder;
+use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO};
+use crate::render::style::Tint;
+use crate::render::table::{Cell, Table};
+
+/// Number of rollouts that the table shows without `-o wide`.
+const MAX_ROWS: usize = 12;
+
+/// Codes from the least to the most harmful, at equal severity.
+const BY_HARM: [Code; 8] = [
+    Code::RolloutBreaksSpread,
+    Code::ReplacementPreempts,
+    Code::SingleReplica,
+    Code::ConversionWebhookUnserved,
+    Code::ApiServiceUnserved,
+    Code::WebhookUnserved,
+    Code::RolloutStalls,
+    Code::RolloutRejected,
+];
+
+impl RolloutPreflight {
+    /// Returns the finding that the headline tells, among those that pass the filter.
+    fn worst(&self, filter: impl Fn(&Finding) -> bool) -> Option<&Finding> {
+        let open = self.findings.iter().filter(|it| it.counts() && filter(it));
+        open.rev().max_by_key(|it| (it.severity, BY_HARM.iter().position(|code| *code == it.code)))
+    }
+
+    fn unfinished(&self) -> usize {
+        self.rollouts.iter().filter(|row| row.outcome != RolloutOutcome::Finishes).count()
+    }
+
+    fn all_finish(&self) -> String {
+        match self.rollouts.as_slice() {
+            [] => "no workload restarts".to_owned(),
+            [row] => format!("the rollout of {} finishes", row.name),
+            rows => format!("all {} rollouts finish", rows.len()),
+        }
+    }
+
+    /// Summarizes a result in which no finding counts.
+    fn good(&self) -> String {
+        let is_down = |row: &&RolloutRow| row.lowest == 0 && row.before > 0 && row.replicas > 0;
+        let down = Vec::from_iter(self.rollouts.iter().filter(is_down).map(|it| it.name.clone()));
+        match self.rollouts.as_slice() {
+            _ if self.unfinished() > 0 => {
+                format!("{} may not finish", counted(self.unfinished(), "rollout"))
+            }
+            [] => self.all_finish(),
+            _ if !down.is_empty() => {
+                format!(
+                    "{}, but {} may have no Ready pod for some time",
+                    self.all_finish(),
+                    some_of(&down, NAMED)
+                )
+            }
+            [row] if row.before > 0 => {
+                format!(
+                    "{}, and keeps at least {} of {} pods Ready",
+                    self.all_finish(),
+                    row.lowest,
+                    row.replicas
+                )
+            }
+            _ => format!("{}, and no workload loses its last Ready pod", self.all_finish()),
+        }
+    }
+
+    fn headline(&self, wide: bool) -> Headline {
+        let worst = self.worst(|_| true);
+        let known = self.worst(|it| it.severity != Severity::Unknown);
+        let is_about_outcome = |it: &Finding| {
+            matches!(
+                it.code,
+                Code::RolloutStalls | Code::RolloutRejected | Code::ReplacementNotCreated
+            )
+        };
+        let mut text = match known {
+            Some(it) if self.unfinished() > 0 || is_about_outcome(it) => it.message.clone(),
+            Some(it) if self.rollouts.len() == 1 => {
+                format!("the rollout finishes, but {}", it.message)
+            }
+            Some(it) => format!("{}, but {}", self.all_finish(), it.message),
+            None => self.good(),
+        };
+        if let Some(unknown) = worst.filter(|it| it.severity == Severity::Unknown) {
+            text = format!("{}. As far as is known, {text}", unknown.message);
+        }
+        let mut notes = Vec::new();
+        if self.unfinished() > 1 {
+            let count = format!(
+                "{} of {} rollouts do not or may not finish.",
+                self.unfinished(),
+                self.rollouts.len()
+            );
+            notes.push(Prose::text(count));
+        }
+        let is_other = |it: &Finding| {
+            it.severity != Severity::Unknown
+                && known.is_some_and(|first| first.code != it.code && first.remedy != it.remedy)
+        };
+        notes.extend(self.worst(is_other).map(|it| Prose::labelled("Also", sentence(&it.message))));
+        let to_do = worst.map(|it| it.remedy.to_do()).or_else(|| reminder(&self.findings));
+        notes.extend(to_do.map(|text| Prose::labelled(TO_DO, text)));
+        notes.extend(page::origin(&self.header, wide).map(Prose::text));
+        Headline {
+            verdict: self.verdict,
+            accepted: self.findings.iter().any(|it| it.accepted && it.severity > Severity::Info),
+            text: sentence(&opening(&text)),
+            notes,
+        }
+    }
+
+    fn table(&self, wide: bool) -> Vec<Block> {
+        let headers = ["WORKLOAD", "OUTCOME", "LOWEST", "DOWN FOR", "STRATEGY", "AFTERWARDS"];
+        let mut table = Table::new(&headers, 3);
+        let shown = if wide { self.rollouts.len() } else { self.rollouts.len().min(MAX_ROWS) };
+        let one_namespace = self.rollouts.windows(2).all(|it| it[0].namespace == it[1].namespace);
+        for row in &self.rollouts[..shown] {
+            let name = match one_namespace {
+                true => row.name.clone(),
+                false => format!("{}/{}", row.namespace, row.name),
+            };
+            let cells = vec![
+                Cell::new(name),
+                outcome(row),
+                Cell::new(format!("{}/{}", row.lowest, row.replicas)),
+                Cell::new(down_for(row)),
+                Cell::new(&row.strategy),
+                Cell::new(afterwards(row)),
+            ];
+            let example = (wide && !row.nodes.is_empty())
+                .then(|| format!("for example on {}", some_of(&row.nodes, 10)));
+            table.push(cells, example.into_iter().collect());
+        }
+        let mut rest = Vec::new();
+        if shown < self.rollouts.len() {
+            rest.push(format!("-o wide shows {} more.", self.rollouts.len() - shown));
+        }
+        if !self.unchanged.is_empty() {
+            let verb = agreeing(self.unchanged.len(), "does", "do");
+            rest.push(format!("{} {verb} not restart.", counted(self.unchanged.len(), "workload")));
+        }
+        let rest = (!rest.is_empty()).then(|| Prose::text(rest.join(" ")).into());
+        std::iter::once(table.into()).chain(rest).collect()
+    }
+}
+
+fn outcome(row: &RolloutRow) -> Cell {
+    let (text, tint) = match (row.outcome, row.certainty) {
+        (RolloutOutcome::Finishes, _) => ("finishes", None),
+        (RolloutOutcome::Stalls, Certainty::Certain) => ("stalls", Some(Tint::Bad)),
+        (RolloutOutcome::Stalls, Certainty::Possible) => ("may stall", Some(Tint::Bad)),
+        (RolloutOutcome::Rejected, _) => ("rejected", Some(Tint::Bad)),
+    };
+    Cell::new(text).tinted(tint)
+}
+
+fn down_for(row: &RolloutRow) -> String {
+    match row.downtime_seconds {
+        _ if row.lowest > 0 || row.before == 0 || row.replicas == 0 => String::new(),
+        _ if row.after.least == 0 => "until you act".to_owned(),
+        Some(seconds) => seconds.short(),
+        None => "one start".to_owned(),
+    }
+}
+
+fn afterwards(row: &RolloutRow) -> String {
+    match (row.outcome, row.node_count) {
+        (RolloutOutcome::Finishes, CountRange { most: 1, .. }) => "1 node".to_owned(),
+        (RolloutOutcome::Finishes, nodes) => format!("{} nodes", range(nodes)),
+        _ => format!("{} Ready", range(row.after)),
+    }
+}
+
+fn range(CountRange { least, most }: CountRange) -> String {
+    match most - least {
+        0 => least.to_string(),
+        1 => format!("{least} or {most}"),
+        _ => format!("{least} to {most}"),
+    }
+}
+
+impl Report for RolloutPreflight {
+    fn page(&self, wide: bool) -> Page {
+        let headline = self.headline(wide);
+        let notes = headline.notes.iter().map(|note| note.text.as_str());
+        let said = Vec::from_iter(notes.chain([headline.text.as_str()])).join(" ");
+        let mut page = Page::new("Rollout preflight");
+        page.section("", [headline.into()]);
+        page.section("Rollouts", self.table(wide));
+        page.findings(&self.findings, &said, wide);
+        if let Some(finding) = self.worst(|_| true).filter(|_| !wide) {
+            page.fix_on_top(&finding.remedy);
+        }
+        page.not_assessed(&self.not_assessed);
+        page.assumed(&self.header.assumed);
+        page
+    }
+
+    /// Returns the workloads whose rollout may not finish.
+    fn names(&self) -> Vec<String> {
+        let rows = self.rollouts.iter().filter(|row| row.outcome != RolloutOutcome::Finishes);
+        rows.map(|row| format!("{}/{}", row.kind.to_lowercase(), row.name)).collect()
+    }
+
+    fn findings(&self) -> Option<&[Finding]> {
+        Some(&self.findings)
+    }
+}

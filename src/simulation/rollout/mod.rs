@@ -1,0 +1,220 @@
+//! Simulates rollouts of Deployments, StatefulSets and DaemonSets.
+//!
+//! ```text
+//! Rollout ───► Plan ───────► Model ────────► Run ────────► Prediction
+//! a workload   its strategy  all pods, with  one order of  what holds in all
+//! to update    and new pods  quotas, hooks   events        runs, and in some
+//! ```
+//!
+//! A run alternates between the controllers and the scheduler, which act at once, and the slow
+//! events: a pod stops, or becomes Ready. It ends when nothing can happen any more. A rollout that
+//! has not finished by then has stalled. Runs differ in the order of events, in the nodes that the
+//! scheduler picks, and in the old pods that a ReplicaSet deletes first.
+
+mod controllers;
+pub mod daemon_set;
+mod model;
+mod plan;
+mod run;
+mod scheduler;
+mod stall;
+
+use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
+
+use crate::cluster::objects::Pod;
+use crate::document::gap::Gap;
+use crate::kubernetes::called::Called;
+use crate::kubernetes::scheduling::SpreadCounts;
+
+use super::trace::Outcomes;
+
+pub use model::Simulator;
+pub use plan::{Rollout, Strategy, TEMPLATE_HASH, Workload, next_template_hash};
+pub use stall::{PortHolder, Stall};
+
+use model::Model;
+use plan::Plan;
+use run::Run;
+
+/// Number of nodes above which a cluster gets fewer runs, because each takes longer.
+const SMALL_CLUSTER: usize = 120;
+
+/// Budget of one prediction in simulated pods, so that results do not depend on machine speed.
+const MAX_SIMULATED_PODS: usize = 8_000;
+
+/// The results of all runs of some rollouts that happen together.
+#[derive(Debug)]
+pub struct Prediction<'a> {
+    /// One entry for each rollout, in the order given.
+    pub rollouts: Vec<Predicted>,
+    pub outages: Vec<ServiceOutage<'a>>,
+    pub gaps: BTreeSet<Gap>,
+}
+
+/// The results of all runs of one rollout. Counts are of Ready pods.
+#[derive(Clone, Debug)]
+pub struct Predicted {
+    pub strategy: Strategy,
+    /// The number of pods that the workload should have.
+    pub replicas: usize,
+    pub before: usize,
+    pub stalls: Outcomes,
+    pub lowest: usize,
+    /// How often it has no Ready pod at some moment, although it had one and wants one.
+    pub goes_down: Outcomes,
+    /// How often that outage does not end.
+    pub stays_down: Outcomes,
+    pub after: RangeInclusive<usize>,
+    /// The number of nodes that run its Ready pods afterwards.
+    pub nodes: RangeInclusive<usize>,
+    /// How often it finishes with a `DoNotSchedule` spread violated, and an example.
+    pub breaks_spread: Option<(Outcomes, SpreadCounts)>,
+    /// How often its pods preempt others, and the namespace and name of all possible victims.
+    pub preempts: Option<(Outcomes, BTreeSet<(String, String)>)>,
+    pub worst: RunResult,
+}
+
+/// The result of one rollout in one run.
+#[derive(Clone, Debug)]
+pub struct RunResult {
+    pub stall: Option<Stall>,
+    pub lowest: usize,
+    /// The node of each Ready pod at the end, sorted.
+    pub nodes: Vec<String>,
+    /// The number of pods of the previous template that should have been replaced, but still run.
+    pub outdated: usize,
+    pub broken_spread: Option<SpreadCounts>,
+    pub preempted: BTreeSet<(String, String)>,
+    pub timeline: Vec<Step>,
+}
+
+/// A workload's Ready pods from some moment on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Step {
+    pub seconds: u64,
+    pub ready: usize,
+    /// The Ready pods that have the new template.
+    pub updated: usize,
+}
+
+/// A Service behind webhooks or aggregated APIs that loses its last endpoint.
+#[derive(Clone, Debug)]
+pub struct ServiceOutage<'a> {
+    pub callers: Vec<Called<'a>>,
+    /// Indexes of the rollouts whose pods serve it.
+    pub rollouts: Vec<usize>,
+    pub happens: Outcomes,
+    /// How often it still has no endpoint at the end.
+    pub lasts: Outcomes,
+}
+
+impl<'a> Simulator<'a> {
+    /// Simulates rollouts that start together, often enough to tell certain from possible results.
+    pub fn predict(&self, rollouts: &[Rollout]) -> Prediction<'a> {
+        let plans = self.plans(rollouts);
+        let model = Model::new(self, &plans);
+        let (min_runs, max_runs) = match (self.placement.size() <= SMALL_CLUSTER, model.is_roomy())
+        {
+            (true, true) => (6, 6),
+            (true, false) => (16, 96),
+            (false, true) => (1, 1),
+            (false, false) => (4, 12),
+        };
+        let max_runs = max_runs.min((MAX_SIMULATED_PODS / model.pods.len().max(1)).max(4));
+        let mut results = vec![Vec::new(); plans.len()];
+        let mut endpoints = Vec::new();
+        let mut contended = false;
+        for seed in 0..max_runs {
+            if seed >= min_runs && !contended {
+                break;
+            }
+            let run = Run::simulate(&model, seed);
+            contended |= run.contended;
+            for (index, results) in results.iter_mut().enumerate() {
+                results.push(run.result(index));
+            }
+            endpoints.push(run.endpoints);
+        }
+        let outages = self.backends.iter().enumerate().filter_map(|(index, backend)| {
+            let happens = frequency(&endpoints, |run| run[index].lost);
+            (happens != Outcomes::Never).then(|| ServiceOutage {
+                callers: backend.callers.clone(),
+                rollouts: model.rollouts_behind(index),
+                happens,
+                lasts: frequency(&endpoints, |run| run[index].ready == 0),
+            })
+        });
+        Prediction {
+            outages: outages.collect(),
+            rollouts: plans.iter().zip(results).filter_map(summarize).collect(),
+            gaps: model.gaps.take(),
+        }
+    }
+
+    /// Returns whether there is so much room that no choice of the scheduler can make a rollout
+    /// stall or break its spread. This is much cheaper than [`Self::predict`].
+    pub fn is_roomy(&self, rollout: &Rollout) -> bool {
+        let plans = self.plans(std::slice::from_ref(rollout));
+        Model::new(self, &plans).is_roomy()
+    }
+
+    /// Simulates rollouts once, and returns the result of each with the pods that it ends with,
+    /// and what could not be decided.
+    pub fn run_once(
+        &self,
+        rollouts: &[Rollout],
+        seed: usize,
+    ) -> (Vec<(RunResult, Vec<Pod>)>, BTreeSet<Gap>) {
+        let plans = self.plans(rollouts);
+        let model = Model::new(self, &plans);
+        let run = Run::simulate(&model, seed);
+        let results = (0..plans.len()).map(|index| (run.result(index), run.final_pods(index)));
+        (results.collect(), model.gaps.take())
+    }
+
+    fn plans<'r>(&self, rollouts: &'r [Rollout]) -> Vec<Plan<'r>>
+    where
+        'a: 'r,
+    {
+        let plan = |it: &'r Rollout| Plan::new(&self.placement, it, self.pods_of(&it.key()));
+        rollouts.iter().map(plan).collect()
+    }
+}
+
+fn frequency<T>(runs: &[T], happens: impl Fn(&T) -> bool) -> Outcomes {
+    match runs.iter().filter(|run| happens(run)).count() {
+        0 => Outcomes::Never,
+        count if count == runs.len() => Outcomes::Always,
+        _ => Outcomes::Sometimes,
+    }
+}
+
+fn range(values: impl Iterator<Item = usize> + Clone) -> RangeInclusive<usize> {
+    values.clone().min().unwrap_or(0)..=values.max().unwrap_or(0)
+}
+
+fn summarize((plan, runs): (&Plan<'_>, Vec<RunResult>)) -> Option<Predicted> {
+    let before = runs.first()?.timeline.first()?.ready;
+    let serves = before > 0 && plan.replicas > 0;
+    let spread = runs.iter().find_map(|run| run.broken_spread.clone());
+    let victims: BTreeSet<_> = runs.iter().flat_map(|run| run.preempted.clone()).collect();
+    let worst = runs.iter().min_by_key(|run| {
+        (run.stall.is_none(), run.nodes.len(), run.lowest, run.broken_spread.is_none())
+    });
+    Some(Predicted {
+        strategy: plan.strategy,
+        replicas: plan.replicas,
+        before,
+        stalls: frequency(&runs, |run| run.stall.is_some()),
+        lowest: *range(runs.iter().map(|run| run.lowest)).start(),
+        goes_down: frequency(&runs, |run| serves && run.lowest == 0),
+        stays_down: frequency(&runs, |run| serves && run.nodes.is_empty()),
+        after: range(runs.iter().map(|run| run.nodes.len())),
+        nodes: range(runs.iter().map(|run| run.nodes.chunk_by(|a, b| a == b).count())),
+        breaks_spread: spread.map(|it| (frequency(&runs, |run| run.broken_spread.is_some()), it)),
+        preempts: (!victims.is_empty())
+            .then(|| (frequency(&runs, |run| !run.preempted.is_empty()), victims)),
+        worst: worst?.clone(),
+    })
+}

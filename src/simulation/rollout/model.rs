@@ -1,0 +1,478 @@
+//! Everything that stays the same in all runs: the cluster, and the pods that take part.
+
+use std::cell::{OnceCell, RefCell};
+use std::collections::BTreeSet;
+use std::ops::Range;
+use std::rc::Rc;
+
+use foldhash::HashMap;
+
+use crate::cluster::ids::{NodeId, PodId};
+use crate::cluster::objects::{Pod, PodSpec, Webhook};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::gap::Gap;
+use crate::gpustack::tenants;
+use crate::kubernetes::admission::{self, Operation, Request};
+use crate::kubernetes::called::{self, Called};
+use crate::kubernetes::creation::quota::{self, Charge, Quota};
+use crate::kubernetes::creation::{self, Obstacle};
+use crate::kubernetes::endpoints::{self, PodRoute, Route};
+use crate::kubernetes::host_ports::{self, BoundPort};
+use crate::kubernetes::scheduling::{self, Decision, Incoming, Placement, Prepared};
+use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
+use crate::kubernetes::{preemption, readiness, running};
+
+use super::daemon_set;
+use super::plan::{MAX_REPLICAS, Plan, Strategy, Workload};
+
+/// Largest number of other workloads' Pending pods that compete for room.
+const MAX_RIVALS: usize = 200;
+
+type PodsByWorkload = HashMap<WorkloadKey, Vec<PodId>>;
+
+/// A cluster in which rollouts are simulated.
+#[derive(Debug)]
+pub struct Simulator<'a> {
+    /// The pods on each node, without those that are about to be gone.
+    pub(super) placement: Placement<'a>,
+    pub(super) backends: Vec<Backend<'a>>,
+    /// The webhooks that fail closed, each with its index into `backends`.
+    webhooks: Vec<(&'a Webhook, usize)>,
+    /// Terminating pods that no longer count.
+    leaving: Vec<&'a Pod>,
+    /// Pods that wait for a node, and so may take the room that a rollout frees.
+    pending: Vec<&'a Pod>,
+    /// Whether only room counts: nodes, ports, volumes and quotas.
+    room_only: bool,
+    lowest_priority: OnceCell<i64>,
+    /// Cache of pods by namespace and workload.
+    workloads: RefCell<HashMap<String, PodsByWorkload>>,
+}
+
+/// A Service port that the API server calls.
+#[derive(Debug)]
+pub(super) struct Backend<'a> {
+    pub callers: Vec<Called<'a>>,
+    /// `None` if no pod can serve it.
+    route: Option<PodRoute<'a>>,
+    pub endpoints: usize,
+}
+
+impl<'a> Simulator<'a> {
+    /// Prepares simulations that start from a placement.
+    pub fn new(placement: Placement<'a>) -> Self {
+        let snapshot = placement.snapshot();
+        let mut simulator = Self { room_only: false, ..Self::room_only(placement) };
+        simulator.backends = backends(snapshot);
+        for configured in admission::webhooks(snapshot).0 {
+            let webhook = configured.webhook;
+            let Some(service) = &webhook.client_config.service else { continue };
+            let address = ((service.namespace.as_str(), service.name.as_str()), service.port);
+            let backend = simulator.backends.iter().position(|backend| {
+                backend.callers.iter().any(|it| (it.service, it.port) == address)
+            });
+            if let Some(backend) = backend.filter(|_| admission::fails_closed(webhook)) {
+                simulator.webhooks.push((webhook, backend));
+            }
+        }
+        let waiting = snapshot.pods.seen().filter(|pod| pod.node().is_none());
+        let waiting =
+            waiting.filter(|pod| replica_set::active(pod) && !scheduling::gated(&pod.spec));
+        simulator.pending = waiting.take(MAX_RIVALS).collect();
+        simulator
+    }
+
+    /// Like [`Self::new`], but assumes that new pods are admitted and start, and that no other pod
+    /// is waiting. This suits commands that do not read webhooks, policies and all pods.
+    pub fn room_only(mut placement: Placement<'a>) -> Self {
+        let snapshot = placement.snapshot();
+        let leaving = Vec::from_iter(snapshot.pods.seen().filter(|pod| is_leaving(snapshot, pod)));
+        for pod in &leaving {
+            if let Some(node) = pod.node().and_then(|node| placement.index(node)) {
+                placement.remove(node, &pod.metadata.namespace, &pod.metadata.name);
+            }
+        }
+        let (backends, webhooks, pending, lowest_priority, workloads) = Default::default();
+        Self {
+            placement,
+            backends,
+            webhooks,
+            leaving,
+            pending,
+            room_only: true,
+            lowest_priority,
+            workloads,
+        }
+    }
+
+    /// Returns the lowest priority of any pod. A pod needs a higher one to preempt.
+    pub(super) fn lowest_priority(&self) -> i64 {
+        *self.lowest_priority.get_or_init(|| {
+            let pods = self.placement.snapshot().pods.seen();
+            pods.map(|pod| preemption::priority(&pod.spec)).min().unwrap_or(0)
+        })
+    }
+
+    /// Returns a workload's pods, except those that have finished or are about to be gone.
+    pub fn pods_of(&self, key: &WorkloadKey) -> Vec<&'a Pod> {
+        let snapshot = self.placement.snapshot();
+        let mut cache = self.workloads.borrow_mut();
+        let by_workload = cache.entry(key.namespace.clone()).or_insert_with(|| {
+            let mut by_workload = PodsByWorkload::default();
+            for id in snapshot.pods.seen_in(&key.namespace).ids() {
+                let pod = snapshot.pods.at(id);
+                if let Some(key) = workloads::key(snapshot, pod)
+                    && !pod.finished()
+                    && !is_leaving(snapshot, pod)
+                {
+                    by_workload.entry(key).or_default().push(id);
+                }
+            }
+            by_workload
+        });
+        by_workload.get(key).into_iter().flatten().map(|id| snapshot.pods.at(*id)).collect()
+    }
+}
+
+fn is_leaving(snapshot: &Snapshot, pod: &Pod) -> bool {
+    pod.metadata.terminating() && pod.metadata.finalizers.is_empty() && snapshot.node_answers(pod)
+}
+
+/// Returns the called Services whose endpoints are known.
+fn backends(snapshot: &Snapshot) -> Vec<Backend<'_>> {
+    let mut backends: Vec<Backend<'_>> = Vec::new();
+    for caller in called::called(snapshot) {
+        let is_same = |it: &Called<'_>| (it.service, it.port) == (caller.service, caller.port);
+        if let Some(backend) = backends.iter_mut().find(|it| it.callers.iter().any(is_same)) {
+            backend.callers.push(caller);
+            continue;
+        }
+        let (namespace, name) = caller.service;
+        let (route, endpoints) = match endpoints::route(snapshot, namespace, name, caller.port) {
+            Route::Pods(route) => {
+                let Ok(pods) = snapshot.pods.in_namespace(namespace) else { continue };
+                let serving = pods.filter(|pod| route.answers(pod) && is_ready(snapshot, pod));
+                let endpoints = serving.count();
+                (Some(route), endpoints)
+            }
+            Route::Slices(ready) => (None, ready.len()),
+            Route::Broken(_) => (None, 0),
+            Route::External(_) | Route::Unknown(_) => continue,
+        };
+        backends.push(Backend { callers: vec![caller], route, endpoints });
+    }
+    backends
+}
+
+/// Returns whether a pod serves. One on a dead node stays Ready until the node controller notices.
+pub(super) fn is_ready(snapshot: &Snapshot, pod: &Pod) -> bool {
+    pod.ready() && replica_set::active(pod) && snapshot.node_answers(pod)
+}
+
+/// Some rollouts and all pods that they affect.
+pub(super) struct Model<'a> {
+    pub simulator: &'a Simulator<'a>,
+    pub rollouts: Vec<RolloutModel<'a>>,
+    pub pods: Vec<PodModel<'a>>,
+    /// The quotas, each with the change of its usage since it was read.
+    pub quotas: Vec<(Quota<'a>, Charge)>,
+    pub gaps: RefCell<BTreeSet<Gap>>,
+}
+
+/// One rollout, with what can stop its new pods.
+pub(super) struct RolloutModel<'a> {
+    pub plan: &'a Plan<'a>,
+    /// Indexes into [`Model::pods`].
+    pub old: Range<usize>,
+    pub new: Range<usize>,
+    /// The API server's message if it rejects every new pod.
+    pub refusal: Option<String>,
+    /// The reason why no new pod becomes Ready.
+    pub never_ready: Option<String>,
+    pub obstacles: Vec<running::Obstacle>,
+    pub ports: Vec<BoundPort>,
+    pub webhooks: Vec<Interception<'a>>,
+}
+
+/// A request about a pod that a webhook can reject.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum PodRequest {
+    Create,
+    Bind,
+    ReportStatus,
+    Delete,
+}
+
+/// A webhook that fails closed on a request about a rollout's pods.
+pub(super) struct Interception<'a> {
+    pub request: PodRequest,
+    pub webhook: &'a str,
+    pub backend: usize,
+    /// Whether the API server is known to call it.
+    pub certain: bool,
+}
+
+/// A pod that exists or may be created.
+pub(super) struct PodModel<'a> {
+    pub pod: &'a Pod,
+    /// `None` for another workload's Pending pod.
+    pub rollout: Option<usize>,
+    /// Whether it has the new template.
+    pub updated: bool,
+    /// The only node of a DaemonSet's pod.
+    pub pinned: Option<NodeId>,
+    /// Filter caches, which the pods of a template share. `None` for a pod that has a node.
+    pub prepared: Option<Rc<Prepared<'a>>>,
+    pub backends: Vec<usize>,
+    /// Indexes into [`Model::quotas`] of the quotas that count it.
+    pub quotas: Vec<usize>,
+    pub charge: Charge,
+    pub disks: Vec<Disk<'a>>,
+}
+
+/// A claim whose volume can be attached to one node at a time.
+pub(super) struct Disk<'a> {
+    pub claim: &'a str,
+    /// Whether the driver is known to attach volumes.
+    pub certain: bool,
+    /// A running pod outside of the rollouts that uses it.
+    pub other_user: Option<&'a Pod>,
+}
+
+impl<'a> Model<'a> {
+    pub fn new(simulator: &'a Simulator<'a>, plans: &'a [Plan<'a>]) -> Self {
+        let (rollouts, pods, quotas, gaps) = Default::default();
+        let mut model = Self { simulator, rollouts, pods, quotas, gaps };
+        let namespaces = plans.iter().map(|plan| plan.template.metadata.namespace.as_str());
+        BTreeSet::from_iter(namespaces).into_iter().for_each(|it| model.add_quotas(it));
+        let own: BTreeSet<_> = plans.iter().flat_map(|it| &it.old).map(|pod| pod.key()).collect();
+        for plan in plans {
+            model.add_rollout(plan, &own);
+        }
+        for pod in simulator.pending.iter().filter(|pod| !own.contains(&pod.key())) {
+            let rival = model.pod_model(pod, None, &own);
+            let prepared = Some(Rc::new(Prepared::new(&Incoming::of(pod))));
+            model.pods.push(PodModel { prepared, ..rival });
+        }
+        model
+    }
+
+    pub fn snapshot(&self) -> &'a Snapshot {
+        self.simulator.placement.snapshot()
+    }
+
+    pub fn add_gap(&self, gap: Gap) {
+        self.gaps.borrow_mut().insert(gap);
+    }
+
+    fn add_quotas(&mut self, namespace: &str) {
+        for found in quota::quotas(self.snapshot(), namespace).unwrap_or_default() {
+            let quota = match Quota::new(found) {
+                Ok(quota) => quota,
+                Err(why) => {
+                    let what = format!("whether quota {} admits new pods", found.metadata.name);
+                    self.add_gap(Gap::undecided(what, why).decisive());
+                    continue;
+                }
+            };
+            let mut change = Charge::none();
+            for pod in self.simulator.leaving.iter().filter(|pod| counts(&quota, pod)) {
+                change.subtract(&Charge::of(&pod.spec, pod.finished()).unwrap_or_default());
+            }
+            self.quotas.push((quota, change));
+        }
+    }
+
+    fn add_rollout(&mut self, plan: &'a Plan<'a>, own: &BTreeSet<(&str, &str)>) {
+        let (index, first) = (self.rollouts.len(), self.pods.len());
+        let placement = &self.simulator.placement;
+        let is_daemon_set = matches!(plan.rollout.workload, Workload::DaemonSet(_));
+        for pod in &plan.old {
+            let target = daemon_set::target_node(pod).filter(|_| is_daemon_set);
+            self.pods.push(PodModel {
+                pinned: target.and_then(|node| placement.index(node)),
+                prepared: pod.node().is_none().then(|| Rc::new(Prepared::new(&Incoming::of(pod)))),
+                ..self.pod_model(pod, Some(index), own)
+            });
+        }
+        let shared = Rc::new(Prepared::new(&Incoming::of(&plan.template)));
+        for (pod, pinned) in &plan.new {
+            let prepared = match pod.spec == plan.template.spec {
+                true => shared.clone(),
+                false => Rc::new(Prepared::new(&Incoming::of(pod)).among([&*shared].into_iter())),
+            };
+            let model = self.pod_model(pod, Some(index), own);
+            self.pods.push(PodModel {
+                updated: true,
+                pinned: *pinned,
+                prepared: Some(prepared),
+                ..model
+            });
+        }
+        let mut rollout = RolloutModel {
+            plan,
+            old: first..first + plan.old.len(),
+            new: first + plan.old.len()..self.pods.len(),
+            refusal: None,
+            never_ready: None,
+            obstacles: Vec::new(),
+            ports: host_ports::bound(&plan.template.spec),
+            webhooks: Vec::new(),
+        };
+        if !self.simulator.room_only {
+            rollout.refusal = self.refusal(plan);
+            rollout.never_ready = never_ready(self.snapshot(), plan);
+            rollout.webhooks = self.interceptions(&plan.template);
+            let ran_on = plan.old.iter().find_map(|pod| placement.index(pod.node()?));
+            if let Some(node) = ran_on.filter(|_| !is_daemon_set) {
+                let incoming = Incoming::of(&plan.template);
+                rollout.obstacles =
+                    running::obstacles(placement, &incoming, placement.node(node).node());
+            }
+            self.add_unmodeled(plan);
+        }
+        self.rollouts.push(rollout);
+    }
+
+    fn pod_model(
+        &self,
+        pod: &'a Pod,
+        rollout: Option<usize>,
+        own: &BTreeSet<(&str, &str)>,
+    ) -> PodModel<'a> {
+        let Incoming { namespace, labels, spec } = Incoming::of(pod);
+        let selects = |route: &PodRoute<'_>| route.selects(namespace, labels, spec);
+        let backends = self.simulator.backends.iter().enumerate();
+        let backends = backends.filter(|(_, it)| it.route.as_ref().is_some_and(selects));
+        let quotas = self.quotas.iter().enumerate().filter(|(_, (quota, _))| counts(quota, pod));
+        let quotas = Vec::from_iter(quotas.map(|(index, _)| index));
+        PodModel {
+            pod,
+            rollout,
+            updated: false,
+            pinned: None,
+            prepared: None,
+            backends: backends.map(|(index, _)| index).collect(),
+            charge: quotas.first().and_then(|_| Charge::of(spec, false).ok()).unwrap_or_default(),
+            quotas,
+            disks: claims(spec)
+                .filter_map(|it| disk(self.snapshot(), namespace, it, own))
+                .collect(),
+        }
+    }
+
+    /// Returns the message with which admission rejects every pod of the new template.
+    fn refusal(&self, plan: &Plan<'_>) -> Option<String> {
+        let Incoming { namespace, labels, spec } = Incoming::of(&plan.template);
+        for obstacle in creation::obstacles(self.snapshot(), namespace, labels, spec) {
+            // The running pods are evidence that what cannot be evaluated admits such pods.
+            self.add_gap(match obstacle {
+                Obstacle::Refused(why) => return Some(why),
+                Obstacle::Unread { what, missing } => Gap::unread(what, &missing),
+                Obstacle::Undecided { what, why, .. } => Gap::undecided(what, why),
+            });
+        }
+        let mut quotas = self.quotas.iter().filter(|(quota, _)| counts(quota, &plan.template));
+        quotas.find_map(|(quota, _)| quota.unstated(spec))
+    }
+
+    fn interceptions(&self, pod: &Pod) -> Vec<Interception<'a>> {
+        let requests = [
+            (PodRequest::Create, Operation::Create, ""),
+            (PodRequest::Bind, Operation::Create, "binding"),
+            (PodRequest::ReportStatus, Operation::Update, "status"),
+            (PodRequest::Delete, Operation::Delete, ""),
+        ];
+        let (meta, mut found) = (&pod.metadata, Vec::new());
+        for (webhook, backend) in self.simulator.webhooks.iter().copied() {
+            for (request, operation, subresource) in requests {
+                let sent = Request::pod(operation, subresource, &meta.namespace, &meta.labels);
+                let called = admission::called(self.snapshot(), webhook, &sent);
+                if called != admission::Called::No {
+                    let certain = called == admission::Called::Yes;
+                    found.push(Interception { request, webhook: &webhook.name, backend, certain });
+                }
+            }
+        }
+        found
+    }
+
+    /// Records what decides a rollout but is not simulated.
+    fn add_unmodeled(&self, plan: &Plan<'_>) {
+        let name = &plan.rollout.workload.metadata().name;
+        let must_surge = matches!(plan.strategy, Strategy::Rolling { unavailable: 0, .. });
+        let queued = plan.old.iter().any(|pod| tenants::admitted_by_kueue(pod));
+        let why = if plan.replicas == MAX_REPLICAS {
+            "it has too many replicas to simulate"
+        } else if queued && (must_surge || !plan.rollout.keeps_spec()) {
+            "Kueue holds a new pod until its queue has quota for it"
+        } else if scheduling::gated(&plan.template.spec) && !queued {
+            "its pods have a scheduling gate"
+        } else {
+            return;
+        };
+        let what = format!("whether the new pods of {name} are scheduled");
+        self.add_gap(Gap::undecided(what, why).decisive());
+    }
+
+    /// Returns the rollouts that have a pod behind a backend.
+    pub fn rollouts_behind(&self, backend: usize) -> Vec<usize> {
+        let pods = self.pods.iter().filter(|pod| pod.backends.contains(&backend));
+        BTreeSet::from_iter(pods.filter_map(|pod| pod.rollout)).into_iter().collect()
+    }
+
+    /// Returns whether every new pod finds a node and starts there, wherever the others go.
+    ///
+    /// Without constraints between pods, a pod can fill only the node that it is bound to. So it is
+    /// enough that more nodes fit than there are pods to place.
+    pub fn is_roomy(&self) -> bool {
+        let placement = &self.simulator.placement;
+        let unplaced = self.pods.iter().filter(|pod| pod.prepared.is_some()).count();
+        let has_room = |pod: &PodModel<'_>| {
+            let Some(prepared) = &pod.prepared else { return false };
+            let fits =
+                scheduling::taking(placement, prepared).get(&Decision::Fits).map(|it| it.len());
+            pod.disks.is_empty() && pod.quotas.is_empty() && fits.is_some_and(|it| it >= unplaced)
+        };
+        self.rollouts.iter().all(|rollout| {
+            rollout.ports.is_empty()
+                && rollout.obstacles.is_empty()
+                && !scheduling::minds_others(&rollout.plan.template.spec)
+                && rollout.webhooks.iter().all(|it| self.is_unaffected(it.backend))
+                && self.pods[rollout.new.clone()].iter().all(has_room)
+        })
+    }
+
+    fn is_unaffected(&self, backend: usize) -> bool {
+        self.simulator.backends[backend].endpoints > 0 && self.rollouts_behind(backend).is_empty()
+    }
+}
+
+fn counts(quota: &Quota<'_>, pod: &Pod) -> bool {
+    pod.metadata.namespace == quota.namespace() && quota.counts(&pod.spec) != Some(false)
+}
+
+fn never_ready(snapshot: &Snapshot, plan: &Plan<'_>) -> Option<String> {
+    let siblings = plan.old.iter().copied().filter(|_| plan.rollout.keeps_spec());
+    readiness::gate_without_setter(snapshot, &plan.template.spec)
+        .or_else(|| readiness::unconfigurable(siblings))
+        .map(|it| it.reason)
+}
+
+fn claims(spec: &PodSpec) -> impl Iterator<Item = &str> {
+    let sources = spec.volumes.iter().flat_map(|volume| &volume.persistent_volume_claim);
+    sources.map(|source| source.claim_name.as_str())
+}
+
+fn disk<'a>(
+    snapshot: &'a Snapshot,
+    namespace: &str,
+    claim: &'a str,
+    own: &BTreeSet<(&str, &str)>,
+) -> Option<Disk<'a>> {
+    let volume = scheduling::single_node(snapshot, snapshot.claims.find(namespace, claim)?)?;
+    let other_user = snapshot.pods.seen_in(namespace).find(|pod| {
+        claims(&pod.spec).any(|it| it == claim) && snapshot.runs(pod) && !own.contains(&pod.key())
+    });
+    Some(Disk { claim, certain: volume.certain, other_user })
+}

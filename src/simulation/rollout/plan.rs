@@ -1,0 +1,406 @@
+//! The input of a simulation: a workload, its strategy, and the pods that it is going to create.
+
+use crate::cluster::ids::NodeId;
+use crate::cluster::objects::{
+    DaemonSet, Deployment, DeploymentStrategy, Meta, OwnerReference, Pod, PodSpec, PodStatus,
+    PodTemplate, StatefulSet,
+};
+use crate::cluster::shared::Shared;
+use crate::cluster::snapshot::Snapshot;
+use crate::gpustack::tenants;
+use crate::kubernetes::creation::{self, injected};
+use crate::kubernetes::scheduling::Placement;
+use crate::kubernetes::surge;
+use crate::kubernetes::workloads::{self, WorkloadKey, replica_set, stateful_set};
+
+use super::daemon_set;
+
+/// The label that tells the ReplicaSets of a Deployment apart.
+pub const TEMPLATE_HASH: &str = "pod-template-hash";
+
+/// The label that tells the revisions of a StatefulSet apart.
+pub(super) const REVISION_HASH: &str = "controller-revision-hash";
+
+/// Largest number of replicas that is simulated.
+pub(super) const MAX_REPLICAS: usize = 10_000;
+
+/// The start-up time that orders the timeline if the real one is unknown.
+const DEFAULT_STARTUP_SECONDS: u64 = 10;
+
+/// A workload that can be rolled out.
+#[derive(Clone, Debug)]
+pub enum Workload {
+    Deployment(Deployment),
+    StatefulSet(StatefulSet),
+    DaemonSet(DaemonSet),
+}
+
+/// A request to replace the pods of a workload.
+#[derive(Clone, Debug)]
+pub struct Rollout {
+    /// The workload with its new spec.
+    pub workload: Workload,
+    /// The workload before the change, or `None` if it is new.
+    pub previous: Option<Workload>,
+    /// Whether the template has changed. Otherwise the workload only waits for its Pending pods.
+    pub replaces_pods: bool,
+    /// How long a new pod takes to become Ready. It affects only the timeline.
+    pub startup_seconds: Option<u64>,
+}
+
+/// An update strategy, with percentages resolved to pods.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Strategy {
+    Rolling {
+        surge: usize,
+        unavailable: usize,
+    },
+    Recreate,
+    /// A StatefulSet's update from the highest ordinal down. The lowest `partition` pods stay.
+    Ordered {
+        partition: usize,
+        unavailable: usize,
+    },
+    OnDelete,
+    Paused,
+    /// No pod is replaced.
+    ScaleUp,
+}
+
+impl Workload {
+    /// Looks up a Deployment, a StatefulSet or a DaemonSet.
+    pub fn find(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Self> {
+        let WorkloadKey { kind, namespace, name } = key;
+        Some(match kind.as_str() {
+            "Deployment" => Self::Deployment(snapshot.deployments.find(namespace, name)?.clone()),
+            "StatefulSet" => {
+                Self::StatefulSet(snapshot.stateful_sets.find(namespace, name)?.clone())
+            }
+            "DaemonSet" => Self::DaemonSet(snapshot.daemon_sets.find(namespace, name)?.clone()),
+            _ => return None,
+        })
+    }
+
+    pub fn key(&self) -> WorkloadKey {
+        let kind = match self {
+            Self::Deployment(_) => "Deployment",
+            Self::StatefulSet(_) => "StatefulSet",
+            Self::DaemonSet(_) => "DaemonSet",
+        };
+        let Meta { namespace, name, .. } = self.metadata();
+        WorkloadKey { kind: kind.to_owned(), namespace: namespace.to_string(), name: name.clone() }
+    }
+
+    pub fn metadata(&self) -> &Meta {
+        match self {
+            Self::Deployment(it) => &it.metadata,
+            Self::StatefulSet(it) => &it.metadata,
+            Self::DaemonSet(it) => &it.metadata,
+        }
+    }
+
+    pub fn template(&self) -> &PodTemplate {
+        match self {
+            Self::Deployment(it) => &it.spec.template,
+            Self::StatefulSet(it) => &it.spec.template,
+            Self::DaemonSet(it) => &it.spec.template,
+        }
+    }
+
+    /// Returns `spec.replicas`, which a DaemonSet does not have.
+    pub fn replicas(&self) -> Option<i64> {
+        match self {
+            Self::Deployment(it) => Some(it.spec.replicas.unwrap_or(1)),
+            Self::StatefulSet(it) => Some(stateful_set::wanted(it)),
+            Self::DaemonSet(_) => None,
+        }
+    }
+
+    pub fn is_paused(&self) -> bool {
+        matches!(self, Self::Deployment(it) if it.spec.paused)
+    }
+
+    /// Returns whether a rollout starts new pods while the old ones still run.
+    pub fn surges(&self) -> bool {
+        let strategy = self.update_strategy();
+        match self {
+            Self::Deployment(it) => surge::fenceposts(it).is_some_and(|(surge, _)| surge > 0),
+            Self::StatefulSet(_) => false,
+            Self::DaemonSet(_) => {
+                let surge = strategy.rolling_update.max_surge.as_ref();
+                self.updates_pods() && surge.and_then(|it| surge::round_up(it, 1)) > Some(0)
+            }
+        }
+    }
+
+    /// Returns whether the controller replaces pods when the template changes.
+    pub fn updates_pods(&self) -> bool {
+        !self.is_paused() && self.update_strategy().kind != "OnDelete"
+    }
+
+    fn update_strategy(&self) -> &DeploymentStrategy {
+        match self {
+            Self::Deployment(it) => &it.spec.strategy,
+            Self::StatefulSet(it) => &it.spec.update_strategy,
+            Self::DaemonSet(it) => &it.spec.update_strategy,
+        }
+    }
+}
+
+impl Rollout {
+    /// Builds the rollout of `kubectl rollout restart`, or of a new image.
+    pub fn restart(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Self> {
+        let workload = Workload::find(snapshot, key)?;
+        Some(Self::update(Some(workload.clone()), workload))
+    }
+
+    /// Builds the rollout of a changed template, or of a new workload.
+    pub fn update(previous: Option<Workload>, workload: Workload) -> Self {
+        Self { workload, previous, replaces_pods: true, startup_seconds: None }
+    }
+
+    /// Builds the wait for the additional replicas of a workload, whose pods must already exist.
+    pub fn scale_up(workload: Workload) -> Self {
+        Self { replaces_pods: false, ..Self::update(Some(workload.clone()), workload) }
+    }
+
+    pub fn key(&self) -> WorkloadKey {
+        self.workload.key()
+    }
+
+    /// Returns whether the new pods ask for the same as the old ones.
+    pub(super) fn keeps_spec(&self) -> bool {
+        let spec = &self.workload.template().spec;
+        self.previous.as_ref().is_some_and(|previous| previous.template().spec == *spec)
+    }
+
+    fn strategy(&self, replicas: usize) -> Strategy {
+        let strategy = self.workload.update_strategy();
+        let rolling = &strategy.rolling_update;
+        let wanted = i64::try_from(replicas).unwrap_or(0);
+        match (&self.workload, strategy.kind.as_str()) {
+            _ if !self.replaces_pods => Strategy::ScaleUp,
+            _ if self.workload.is_paused() => Strategy::Paused,
+            (Workload::Deployment(it), _) => {
+                surge::fenceposts(it).map_or(Strategy::Recreate, |(surge, unavailable)| {
+                    Strategy::Rolling { surge: count(surge), unavailable: count(unavailable) }
+                })
+            }
+            (_, "OnDelete") => Strategy::OnDelete,
+            (Workload::StatefulSet(_), "Recreate") => Strategy::Recreate,
+            (Workload::StatefulSet(_), _) => {
+                // Without the gate MaxUnavailableStatefulSet, the API server drops the field. A
+                // stored value shows that the gate is on.
+                let stored = self.previous.as_ref().map(|it| &it.update_strategy().rolling_update);
+                let share = stored.and_then(|it| it.max_unavailable.as_ref());
+                let share = share.and(rolling.max_unavailable.as_ref());
+                let unavailable = share.and_then(|it| surge::round_down(it, wanted));
+                Strategy::Ordered {
+                    partition: count(rolling.partition.unwrap_or(0)),
+                    unavailable: count(unavailable.unwrap_or(1)).max(1),
+                }
+            }
+            (Workload::DaemonSet(_), _) => {
+                let [surge, unavailable] = [&rolling.max_surge, &rolling.max_unavailable]
+                    .map(|it| it.as_ref().and_then(|it| surge::round_up(it, wanted)).unwrap_or(0));
+                match count(surge) {
+                    0 => Strategy::Rolling { surge: 0, unavailable: count(unavailable).max(1) },
+                    surge => Strategy::Rolling { surge, unavailable: 0 },
+                }
+            }
+        }
+    }
+}
+
+fn count(number: i64) -> usize {
+    usize::try_from(number).unwrap_or(0)
+}
+
+/// A rollout with its old and new pods.
+#[derive(Debug)]
+pub(super) struct Plan<'a> {
+    pub rollout: &'a Rollout,
+    pub strategy: Strategy,
+    pub replicas: usize,
+    /// The workload's pods that have not finished.
+    pub old: Vec<&'a Pod>,
+    /// A pod of the new template, without the claims of a StatefulSet.
+    pub template: Pod,
+    /// Every pod that the controller may create. A DaemonSet's has its node.
+    pub new: Vec<(Pod, Option<NodeId>)>,
+}
+
+impl<'a> Plan<'a> {
+    pub fn new(placement: &Placement<'_>, rollout: &'a Rollout, old: Vec<&'a Pod>) -> Self {
+        let template = template_pod(placement.snapshot(), rollout, &old);
+        let owner = template.metadata.controller().map_or("", |owner| &owner.name);
+        let new: Vec<_> = match &rollout.workload {
+            Workload::Deployment(it) => (0..count(it.spec.replicas.unwrap_or(1)).min(MAX_REPLICAS))
+                .map(|number| (renamed(&template, format!("{owner}-more-{number}")), None))
+                .collect(),
+            Workload::StatefulSet(set) => (0..stateful_set::wanted(set))
+                .take(MAX_REPLICAS)
+                .map(|number| (stateful_pod(set, &template, number), None))
+                .collect(),
+            Workload::DaemonSet(set) => {
+                let suffix = old.iter().map(|pod| pod.metadata.name.matches('+').count()).max();
+                let suffix = "+".repeat(suffix.unwrap_or(0) + 1);
+                let name =
+                    |node: NodeId| format!("{owner}-{}{suffix}", placement.node(node).name());
+                let nodes = placement.ids();
+                nodes
+                    .filter(|node| {
+                        daemon_set::is_eligible(placement, set, placement.node(*node).node())
+                    })
+                    .map(|node| (renamed(&template, name(node)), Some(node)))
+                    .collect()
+            }
+        };
+        let replicas = new.len();
+        Self { rollout, strategy: rollout.strategy(replicas), replicas, old, template, new }
+    }
+
+    pub fn startup_seconds(&self) -> u64 {
+        self.rollout.startup_seconds.unwrap_or(DEFAULT_STARTUP_SECONDS)
+    }
+}
+
+fn renamed(pod: &Pod, name: String) -> Pod {
+    let mut pod = pod.clone();
+    pod.metadata.name = name;
+    pod
+}
+
+fn stateful_pod(set: &StatefulSet, template: &Pod, number: i64) -> Pod {
+    let ordinal = set.spec.ordinals.start.saturating_add(number);
+    let mut pod = renamed(template, format!("{}-{ordinal}", set.metadata.name));
+    if !set.spec.volume_claim_templates.is_empty() {
+        let mut spec = (*pod.spec).clone();
+        stateful_set::add_claims(set, &pod.metadata.name, &mut spec);
+        pod.spec = Shared::new(spec);
+    }
+    pod
+}
+
+/// Returns a template hash that none of a Deployment's ReplicaSets has.
+pub fn next_template_hash(snapshot: &Snapshot, key: &WorkloadKey) -> String {
+    let name = |hash: &str| format!("{}-{hash}", key.name);
+    let mut hashes = std::iter::once("new".to_owned()).chain((2..).map(|it| format!("new{it}")));
+    let hash = hashes.find(|it| snapshot.replica_sets.find(&key.namespace, &name(it)).is_none());
+    hash.unwrap_or_default()
+}
+
+fn template_pod(snapshot: &Snapshot, rollout: &Rollout, old: &[&Pod]) -> Pod {
+    let key = rollout.key();
+    let evidence = admission_evidence(snapshot, rollout, old);
+    let mut labels = rollout.workload.template().metadata.labels.clone();
+    if let Some((pod, template)) = evidence {
+        // Webhooks add labels, too. Those of a single pod, such as a StatefulSet's pod name, are
+        // told apart by their absence from its siblings.
+        for (name, value) in pod.metadata.labels.iter() {
+            let shared = old.iter().all(|it| it.metadata.labels.text(name) == Some(value));
+            if shared && !template.metadata.labels.contains_key(name) && !labels.contains_key(name)
+            {
+                labels.insert(name.clone(), value.clone());
+            }
+        }
+    }
+    let mut owner = OwnerReference {
+        api_version: "apps/v1".to_owned(),
+        kind: key.kind.clone(),
+        name: key.name.clone(),
+        uid: String::new(),
+        controller: true,
+    };
+    let hash = next_template_hash(snapshot, &key);
+    let mut spec = admitted_spec(snapshot, rollout, evidence);
+    match rollout.workload {
+        Workload::Deployment(_) => {
+            (owner.kind, owner.name) = ("ReplicaSet".to_owned(), format!("{}-{hash}", key.name));
+            labels.insert(TEMPLATE_HASH.into(), hash.into());
+        }
+        Workload::StatefulSet(_) => _ = labels.insert(REVISION_HASH.into(), hash.into()),
+        Workload::DaemonSet(_) => spec.tolerations = daemon_set::tolerations(&spec).into(),
+    }
+    let mut pod = Pod { spec: Shared::new(spec), ..Pod::default() };
+    pod.metadata.namespace = key.namespace.into();
+    pod.metadata.labels = labels;
+    pod.metadata.owner_references = Shared::new(vec![owner]);
+    pod.status = evidence.map(|(old, _)| PodStatus::replacing(old)).unwrap_or_default();
+    pod.status.phase = "Pending".to_owned().into();
+    pod
+}
+
+/// Returns an existing pod and the template that it was made from. Their difference shows what
+/// admission adds.
+fn admission_evidence<'p>(
+    snapshot: &'p Snapshot,
+    rollout: &'p Rollout,
+    old: &[&'p Pod],
+) -> Option<(&'p Pod, &'p PodTemplate)> {
+    let previous = rollout.previous.as_ref()?;
+    let mut pods = old.iter().copied().filter(|pod| replica_set::active(pod));
+    let pod = match previous {
+        Workload::StatefulSet(set) => {
+            pods.find(|pod| stateful_set::shows(set, stateful_set::Made::ByTemplate, pod))?
+        }
+        _ => pods.max_by_key(|pod| (pod.ready(), pod.status.start_time))?,
+    };
+    let of_replica_set = matches!(previous, Workload::Deployment(_))
+        .then(|| workloads::owner(snapshot, pod).template());
+    Some((pod, of_replica_set.flatten().unwrap_or(previous.template())))
+}
+
+/// Returns the spec of a new pod after admission.
+fn admitted_spec(
+    snapshot: &Snapshot,
+    rollout: &Rollout,
+    evidence: Option<(&Pod, &PodTemplate)>,
+) -> PodSpec {
+    let namespace = &rollout.workload.metadata().namespace;
+    let template = &rollout.workload.template().spec;
+    let Some((pod, PodTemplate { spec: old, .. })) = evidence else {
+        return creation::admitted(snapshot, namespace, template);
+    };
+    let mut spec = (**template).clone();
+    let mut added = added_by_admission(&pod.spec, old);
+    // The DaemonSet controller and Kueue choose the nodes again for each pod.
+    if matches!(rollout.workload, Workload::DaemonSet(_)) || tenants::admitted_by_kueue(pod) {
+        (added.affinity, added.node_selector) = Default::default();
+    }
+    injected::add(&mut spec, &added);
+    let mut spec = creation::admitted(snapshot, namespace, &spec);
+    if template.priority_class_name == old.priority_class_name {
+        spec.priority = spec.priority.or(pod.spec.priority);
+    }
+    // Requests that the change sets replace whatever admission made of the old ones.
+    let mut unchanged = (**template).clone();
+    unchanged.init_containers.clear();
+    unchanged.containers.retain(|new| {
+        old.containers.iter().any(|old| old.name == new.name && old.resources == new.resources)
+    });
+    injected::add_resources(&mut spec, &unchanged, &pod.spec, injected::Origin::Unsure);
+    spec
+}
+
+/// Returns a pod's containers and scheduling constraints that its template does not have.
+fn added_by_admission(pod: &PodSpec, template: &PodSpec) -> PodSpec {
+    let mut added = pod.clone();
+    let own = || template.containers.iter().chain(&template.init_containers);
+    for containers in [&mut added.containers, &mut added.init_containers] {
+        containers.retain(|container| !own().any(|it| it.name == container.name));
+    }
+    let selector = pod.node_selector.iter();
+    let selector = selector.filter(|(key, _)| !template.node_selector.contains_key(key.as_str()));
+    added.node_selector = Shared::default();
+    for (key, value) in selector {
+        added.node_selector.insert(key.clone(), value.clone());
+    }
+    if template.affinity != Shared::default() {
+        added.affinity = Shared::default();
+    }
+    if !template.topology_spread_constraints.is_empty() {
+        added.topology_spread_constraints = Shared::default();
+    }
+    added
+}

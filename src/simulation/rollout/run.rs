@@ -1,0 +1,406 @@
+//! One run: the life cycle of its pods, and the order of events.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use fastrand::Rng;
+
+use crate::cluster::ids::NodeId;
+use crate::cluster::objects::{Condition, Pod};
+use crate::kubernetes::creation::quota::Charge;
+use crate::kubernetes::scheduling::{self, Incoming, Placement};
+
+use super::controllers::Controller;
+use super::model::{self, Model, PodModel, PodRequest};
+use super::plan::REVISION_HASH;
+use super::{RunResult, Step, daemon_set};
+
+/// The time that the timeline gives a pod to stop. Few use their whole grace period.
+const STOP_SECONDS: u64 = 2;
+
+/// Number of simultaneous events above which they happen at once, to bound the time of a run.
+const MAX_INTERLEAVED: usize = 24;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Phase {
+    /// The controller has not asked for the pod yet.
+    Planned,
+    /// The controller wants the pod, but the API server has not admitted it yet.
+    Requested,
+    Pending,
+    Starting,
+    /// An existing pod that is not Ready, and is assumed to stay so.
+    Unready,
+    Ready,
+    Terminating,
+    Gone,
+}
+
+impl Phase {
+    /// Returns whether the pod counts toward the size of its controller.
+    pub fn is_active(self) -> bool {
+        !matches!(self, Self::Planned | Self::Terminating | Self::Gone)
+    }
+
+    fn is_transient(self) -> bool {
+        matches!(self, Self::Requested | Self::Pending | Self::Starting | Self::Terminating)
+    }
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct PodState {
+    pub phase: Phase,
+    pub node: Option<NodeId>,
+    /// Whether its containers have started, so that it holds its volumes and ports.
+    pub started: bool,
+    /// The value of [`Run::generation`] when it was last refused a node or admission.
+    pub refused_at: Option<usize>,
+    /// The time at which it entered its phase.
+    since: u64,
+}
+
+/// How a run decides what the snapshot leaves open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Luck {
+    /// The scheduler picks among the nodes that score within so many points of the best.
+    Scored(i64),
+    /// Pods go where they can start, and every doubt is resolved in their favor.
+    Best,
+    /// Pods go where they cannot start, or else next to each other.
+    Worst,
+}
+
+/// The endpoints of a called Service.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Endpoints {
+    pub ready: usize,
+    /// Pods that were Ready and still run.
+    terminating: usize,
+    /// Whether it lost its last endpoint at some moment.
+    pub lost: bool,
+}
+
+pub(super) struct Run<'a> {
+    pub model: &'a Model<'a>,
+    pub rng: Rng,
+    pub luck: Luck,
+    pub placement: Placement<'a>,
+    /// One entry for each of [`Model::pods`].
+    pub pods: Vec<PodState>,
+    /// The pods that wait for something.
+    transient: BTreeSet<usize>,
+    pub controllers: Vec<Controller>,
+    pub endpoints: Vec<Endpoints>,
+    /// The change of each quota's usage.
+    pub usage: Vec<Charge>,
+    pub preempted: Vec<BTreeSet<(String, String)>>,
+    /// For each rollout, the nodes on which an old pod has left room that no new one has taken.
+    pub vacated: Vec<Vec<NodeId>>,
+    timelines: Vec<Vec<Step>>,
+    /// Counts the changes that can help a refused pod.
+    pub generation: usize,
+    /// Whether a pod had to wait, or had constraints on its neighbors. Other runs may then differ.
+    pub contended: bool,
+    clock: u64,
+}
+
+impl<'a> Run<'a> {
+    /// Runs until nothing can happen any more.
+    pub fn simulate(model: &'a Model<'a>, seed: usize) -> Self {
+        let mut run = Self::new(model, seed);
+        loop {
+            // The scheduler and the controllers retry with a backoff, so others may get ahead.
+            let backs_off = seed > 0 && run.rng.u8(..4) == 0;
+            run.settle(backs_off);
+            if !run.advance() && !backs_off {
+                return run;
+            }
+        }
+    }
+
+    fn new(model: &'a Model<'a>, seed: usize) -> Self {
+        let simulator = model.simulator;
+        let pods = Vec::from_iter(model.pods.iter().map(|pod| initial_state(model, pod)));
+        let first_step = |old: &[PodState]| {
+            let ready = old.iter().filter(|pod| pod.phase == Phase::Ready).count();
+            vec![Step { seconds: 0, ready, updated: 0 }]
+        };
+        let mut rng = Rng::with_seed(seed as u64);
+        let endpoints = simulator.backends.iter().map(|it| it.endpoints);
+        let mut templates = model.rollouts.iter().map(|it| &it.plan.template.spec);
+        Self {
+            model,
+            luck: match seed % 8 {
+                1 | 5 => Luck::Worst,
+                2 => Luck::Best,
+                3 => Luck::Scored(i64::from(u16::MAX)),
+                6 => Luck::Scored(10),
+                _ => Luck::Scored(0),
+            },
+            placement: simulator.placement.clone(),
+            transient: (0..pods.len()).filter(|pod| pods[*pod].phase.is_transient()).collect(),
+            controllers: model
+                .rollouts
+                .iter()
+                .map(|it| Controller::new(model, it, &mut rng))
+                .collect(),
+            endpoints: endpoints
+                .map(|ready| Endpoints { ready, terminating: 0, lost: false })
+                .collect(),
+            usage: model.quotas.iter().map(|(_, change)| change.clone()).collect(),
+            preempted: vec![BTreeSet::new(); model.rollouts.len()],
+            vacated: vec![Vec::new(); model.rollouts.len()],
+            timelines: model.rollouts.iter().map(|it| first_step(&pods[it.old.clone()])).collect(),
+            generation: 0,
+            contended: model.rollouts.len() > 1 || templates.any(|it| scheduling::minds_others(it)),
+            clock: 0,
+            rng,
+            pods,
+        }
+    }
+
+    /// Runs the controllers and the scheduler until they have nothing left to do.
+    fn settle(&mut self, backs_off: bool) {
+        let mut order = Vec::from_iter(0..self.model.rollouts.len());
+        loop {
+            self.rng.shuffle(&mut order);
+            let mut changed = false;
+            for rollout in order.iter().copied() {
+                changed |= self.reconcile(rollout);
+                changed |= self.admit(rollout, backs_off);
+                // The scheduler races with the controller's next step.
+                if self.rng.bool() {
+                    changed |= self.schedule(backs_off);
+                }
+            }
+            if !changed && !self.schedule(backs_off) {
+                return;
+            }
+        }
+    }
+
+    /// Returns the pods in a transient phase.
+    pub fn in_phase(&self, phase: Phase) -> Vec<usize> {
+        self.transient.iter().copied().filter(|pod| self.pods[*pod].phase == phase).collect()
+    }
+
+    /// Returns whether a pod is due for an attempt.
+    pub fn is_due(&self, pod: usize, backs_off: bool) -> bool {
+        self.pods[pod].refused_at.is_none_or(|at| at != self.generation && !backs_off)
+    }
+
+    pub fn refuse(&mut self, pod: usize) {
+        self.pods[pod].refused_at = Some(self.generation);
+        self.contended |= self.model.pods[pod].rollout.is_some();
+    }
+
+    /// Creates the requested pods of a rollout that the API server admits.
+    fn admit(&mut self, rollout: usize, backs_off: bool) -> bool {
+        let mut any = false;
+        for index in self.in_phase(Phase::Requested) {
+            let pod = &self.model.pods[index];
+            if pod.rollout != Some(rollout) || !self.is_due(index, backs_off) {
+                continue;
+            }
+            if self.creation_blocker(index).is_some() {
+                self.refuse(index);
+                continue;
+            }
+            pod.quotas.iter().for_each(|quota| self.usage[*quota].add(&pod.charge));
+            self.set_phase(index, Phase::Pending);
+            any = true;
+        }
+        any
+    }
+
+    /// Lets some pods stop or become Ready. Returns false if none can.
+    fn advance(&mut self) -> bool {
+        let snapshot = self.model.snapshot();
+        let mut stopping = self.in_phase(Phase::Terminating);
+        stopping.retain(|index| {
+            let pod = &self.model.pods[*index];
+            pod.updated || snapshot.node_answers(pod.pod)
+        });
+        let mut starting = self.in_phase(Phase::Starting);
+        let waiting = starting.len();
+        starting.retain(|pod| self.start_blocker(*pod, self.pods[*pod].node).is_none());
+        self.contended |= starting.len() < waiting;
+        let stops = !stopping.is_empty() && (starting.is_empty() || self.rng.bool());
+        let mut events = if stops { stopping } else { starting };
+        self.rng.shuffle(&mut events);
+        if (1..=MAX_INTERLEAVED).contains(&events.len()) {
+            events.truncate(self.rng.usize(1..=events.len()));
+        }
+        for index in events.iter().copied() {
+            let rollout = self.model.pods[index].rollout.map(|it| &self.model.rollouts[it]);
+            let startup = rollout.map_or(0, |it| it.plan.startup_seconds());
+            let duration = if stops { STOP_SECONDS } else { startup };
+            self.clock = self.clock.max(self.pods[index].since.saturating_add(duration));
+            if stops {
+                self.remove(index);
+            } else if self.start_blocker(index, self.pods[index].node).is_none() {
+                self.pods[index].started = true;
+                self.set_phase(index, Phase::Ready);
+            }
+        }
+        !events.is_empty()
+    }
+
+    /// Deletes a pod, as its controller does. Returns false if a webhook prevents that.
+    pub fn delete(&mut self, index: usize) -> bool {
+        let pod = &self.model.pods[index];
+        if self.unavailable_webhook(index, PodRequest::Delete).is_some() {
+            return false;
+        }
+        match self.pods[index].node {
+            Some(node) => {
+                self.placement.terminate(node, &pod.pod.metadata.namespace, &pod.pod.metadata.name);
+                self.set_phase(index, Phase::Terminating);
+            }
+            None => self.remove(index),
+        }
+        true
+    }
+
+    /// Frees everything that a pod holds.
+    pub fn remove(&mut self, index: usize) {
+        let pod = &self.model.pods[index];
+        if let Some(node) = self.pods[index].node.take() {
+            self.placement.remove(node, &pod.pod.metadata.namespace, &pod.pod.metadata.name);
+            if let Some(rollout) = pod.rollout {
+                self.vacated[rollout].push(node);
+            }
+        }
+        pod.quotas.iter().for_each(|quota| self.usage[*quota].subtract(&pod.charge));
+        self.pods[index].started = false;
+        self.set_phase(index, Phase::Gone);
+    }
+
+    pub fn set_phase(&mut self, index: usize, phase: Phase) {
+        let pod = &self.model.pods[index];
+        let state = &mut self.pods[index];
+        let before = std::mem::replace(&mut state.phase, phase);
+        (state.since, state.refused_at) = (self.clock, None);
+        match phase.is_transient() {
+            true => self.transient.insert(index),
+            false => self.transient.remove(&index),
+        };
+        self.generation += usize::from(!matches!(phase, Phase::Requested | Phase::Pending));
+        let update = |count: &mut usize, counted: Phase| {
+            *count = (*count + usize::from(phase == counted))
+                .saturating_sub(usize::from(before == counted));
+        };
+        for backend in &pod.backends {
+            let endpoints = &mut self.endpoints[*backend];
+            update(&mut endpoints.ready, Phase::Ready);
+            update(&mut endpoints.terminating, Phase::Terminating);
+            endpoints.lost |= before == Phase::Ready && endpoints.ready == 0;
+        }
+        if let Some(timeline) = pod.rollout.map(|it| &mut self.timelines[it])
+            && let Some(mut step) = timeline.last().copied()
+            && (before == Phase::Ready || phase == Phase::Ready)
+        {
+            update(&mut step.ready, Phase::Ready);
+            if pod.updated {
+                update(&mut step.updated, Phase::Ready);
+            }
+            timeline.push(Step { seconds: self.clock, ..step });
+        }
+    }
+
+    /// Returns a webhook that rejects a request about a pod because it has no endpoint.
+    pub fn unavailable_webhook(&self, pod: usize, request: PodRequest) -> Option<&'a str> {
+        let webhooks = &self.model.rollouts[self.model.pods[pod].rollout?].webhooks;
+        let mut called = webhooks.iter().filter(|it| it.request == request);
+        let found = called.find(|it| {
+            let Endpoints { ready, terminating, .. } = self.endpoints[it.backend];
+            // The API server may still hold a connection to a pod that is shutting down.
+            let lingers = terminating > 0 && self.luck == Luck::Best;
+            ready == 0 && !lingers && (it.certain || self.luck == Luck::Worst)
+        });
+        found.map(|it| it.webhook)
+    }
+
+    pub fn result(&self, index: usize) -> RunResult {
+        let rollout = &self.model.rollouts[index];
+        let stall = self.stall(index);
+        let ready = self.pods[rollout.old.start..rollout.new.end]
+            .iter()
+            .zip(&self.model.pods[rollout.old.start..]);
+        let ready = ready.filter(|(state, _)| state.phase == Phase::Ready);
+        let nodes = ready.map(|(state, pod)| {
+            state.node.map_or(pod.pod.node_name.as_str(), |node| self.placement.node(node).name())
+        });
+        let mut nodes = Vec::from_iter(nodes.map(str::to_owned));
+        nodes.sort_unstable();
+        let template = Incoming::of(&rollout.plan.template);
+        let spreads = stall.is_none() && !template.spec.topology_spread_constraints.is_empty();
+        let broken = spreads.then(|| scheduling::broken_spreads(&self.placement, &template));
+        let timeline = &self.timelines[index];
+        RunResult {
+            stall,
+            lowest: timeline.iter().map(|step| step.ready).min().unwrap_or(0),
+            nodes,
+            outdated: self.outdated(index).count(),
+            broken_spread: broken.and_then(|all| all.into_iter().next()),
+            preempted: self.preempted[index].clone(),
+            timeline: timeline.clone(),
+        }
+    }
+
+    /// Returns the pods that a workload has at the end.
+    pub fn final_pods(&self, index: usize) -> Vec<Pod> {
+        let rollout = &self.model.rollouts[index];
+        let mut pods = BTreeMap::new();
+        for index in rollout.old.start..rollout.new.end {
+            let (model, state) = (&self.model.pods[index], self.pods[index]);
+            if matches!(state.phase, Phase::Planned | Phase::Requested | Phase::Gone) {
+                continue;
+            }
+            let name = |node: NodeId| self.placement.node(node).name();
+            let mut pod = match model.pinned.filter(|_| model.updated) {
+                Some(node) => daemon_set::pinned(model.pod, name(node)),
+                None => model.pod.clone(),
+            };
+            if model.updated {
+                // The StatefulSet's status does not know the simulated revision.
+                pod.metadata.labels.remove(REVISION_HASH);
+            }
+            if pod.node().is_none() {
+                let node = state.node.map_or("", name);
+                pod.node_name = node.to_owned().into();
+                pod.spec = Pod::asks((*pod.spec).clone(), node);
+            }
+            if state.phase == Phase::Ready && !pod.ready() {
+                let (kind, status) = ("Ready".to_owned().into(), "True".to_owned().into());
+                pod.status.phase = "Running".to_owned().into();
+                pod.status.conditions =
+                    vec![Condition { kind, status, ..Condition::default() }].into();
+            }
+            // A pod on a dead node stays, but no longer counts as a replica.
+            if state.phase == Phase::Terminating && !pod.metadata.terminating() {
+                let now = self.model.snapshot().observed_at.unwrap_or_default();
+                pod.metadata.deletion_timestamp = now.into();
+            }
+            pods.insert(pod.metadata.name.clone(), pod);
+        }
+        pods.into_values().collect()
+    }
+}
+
+fn initial_state(model: &Model<'_>, PodModel { pod, updated, .. }: &PodModel<'_>) -> PodState {
+    let phase = match pod.node() {
+        _ if *updated => Phase::Planned,
+        _ if pod.metadata.terminating() => Phase::Terminating,
+        _ if model::is_ready(model.snapshot(), pod) => Phase::Ready,
+        None => Phase::Pending,
+        Some(_) if pod.starting() && model.snapshot().node_answers(pod) => Phase::Starting,
+        Some(_) => Phase::Unready,
+    };
+    PodState {
+        phase,
+        node: pod.node().and_then(|node| model.simulator.placement.index(node)),
+        started: pod.node().is_some() && pod.status.phase != "Pending",
+        refused_at: None,
+        since: 0,
+    }
+}

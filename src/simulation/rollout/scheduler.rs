@@ -1,0 +1,204 @@
+//! The scheduler's part in a run: which pod it tries next, and which node it picks.
+
+use std::cmp::Reverse;
+
+use crate::cluster::ids::NodeId;
+use crate::document::gap::Gap;
+use crate::kubernetes::preemption;
+use crate::kubernetes::scheduling::load::Load;
+use crate::kubernetes::scheduling::{
+    self, Decision, Decisions, Incoming, NodeSet, Occupant, Preferences,
+};
+
+use super::model::PodRequest;
+use super::run::{Luck, Phase, Run};
+
+/// The number of feasible nodes above which the scheduler scores only a sample
+/// (`pkg/scheduler/schedule_one.go`, numFeasibleNodesToFind).
+const MAX_SCORED_NODES: usize = 100;
+
+/// Largest number of nodes on which preemption is tried.
+const MAX_PREEMPTION_NODES: usize = 16;
+
+impl<'a> Run<'a> {
+    /// Tries to schedule each Pending pod. Returns whether any got a node.
+    pub(super) fn schedule(&mut self, backs_off: bool) -> bool {
+        let mut pods = self.in_phase(Phase::Pending);
+        pods.retain(|pod| self.is_due(*pod, backs_off));
+        self.rng.shuffle(&mut pods);
+        pods.sort_by_key(|pod| Reverse(preemption::priority(&self.model.pods[*pod].pod.spec)));
+        let mut any = false;
+        for index in pods {
+            match self.find_node(index) {
+                Some(node) => self.bind(index, node),
+                None => self.refuse(index),
+            }
+            any |= self.pods[index].node.is_some();
+        }
+        any
+    }
+
+    fn bind(&mut self, index: usize, node: NodeId) {
+        let pod = &self.model.pods[index];
+        self.placement.bind(node, Occupant::of(pod.pod));
+        self.pods[index].node = Some(node);
+        if let Some(vacated) = pod.rollout.map(|it| &mut self.vacated[it])
+            && let Some(position) = vacated.iter().position(|it| *it == node)
+        {
+            vacated.swap_remove(position);
+        }
+        self.set_phase(index, Phase::Starting);
+    }
+
+    fn find_node(&mut self, index: usize) -> Option<NodeId> {
+        if self.unavailable_webhook(index, PodRequest::Bind).is_some() {
+            return None;
+        }
+        let nodes = self.feasible_nodes(index);
+        match nodes.len() {
+            0 => self.preempt(index),
+            1 => nodes.iter().next(),
+            _ => self.pick_node(index, &nodes),
+        }
+    }
+
+    /// Returns the nodes that fit. If none certainly does, returns those that may, and records why.
+    fn feasible_nodes(&self, index: usize) -> NodeSet {
+        let pod = &self.model.pods[index];
+        let Some(prepared) = &pod.prepared else { return NodeSet::default() };
+        let decisions = match pod.pinned {
+            Some(node) => {
+                let decision = scheduling::decide_on(&self.placement, &Incoming::of(pod.pod), node);
+                Decisions::from([(decision, NodeSet::from_iter([node]))]).into()
+            }
+            None => scheduling::taking(&self.placement, prepared),
+        };
+        let fits = decisions.get(&Decision::Fits).filter(|nodes| !nodes.is_empty());
+        let Some(rollout) = pod.rollout.filter(|_| fits.is_none()) else {
+            return fits.cloned().unwrap_or_default();
+        };
+        let plan = self.model.rollouts[rollout].plan;
+        let (mut nodes, mut gaps) = (NodeSet::default(), Vec::new());
+        for (decision, those) in decisions.iter() {
+            if let Decision::Unknown(undecided) = decision {
+                let what = format!("where the new pods of {} fit", plan.rollout.key().name);
+                let missing = undecided.missing.clone();
+                gaps.push(Gap { missing, ..Gap::undecided(what, &undecided.why) }.decisive());
+                nodes.add(those);
+            }
+        }
+        // A pod fits where one with the same spec has just left.
+        let vacated = self.vacated[rollout].iter().find(|node| nodes.contains(**node));
+        match vacated.filter(|_| plan.rollout.keeps_spec()) {
+            Some(node) => return NodeSet::from_iter([*node]),
+            None => gaps.into_iter().for_each(|gap| self.model.add_gap(gap)),
+        }
+        nodes
+    }
+
+    fn pick_node(&mut self, index: usize, nodes: &NodeSet) -> Option<NodeId> {
+        let mut nodes = Vec::from_iter(nodes.iter());
+        let starts = |node: &NodeId| self.start_blocker(index, Some(*node)).is_none();
+        let leeway = match self.luck {
+            Luck::Scored(leeway) => leeway,
+            Luck::Best => {
+                prefer(&mut nodes, starts);
+                0
+            }
+            Luck::Worst => {
+                let siblings = self.nodes_of_new_siblings(index);
+                prefer(&mut nodes, |node| !starts(node));
+                prefer(&mut nodes, |node| siblings.contains(*node));
+                return self.rng.choice(nodes);
+            }
+        };
+        if nodes.len() > MAX_SCORED_NODES {
+            let first = self.rng.usize(..nodes.len());
+            nodes.rotate_left(first);
+            nodes.truncate(MAX_SCORED_NODES);
+        }
+        let incoming = Incoming::of(self.model.pods[index].pod);
+        let load = Load::of(&incoming);
+        let scores = Preferences::new(&self.placement, &incoming, &load, &NodeSet::default(), true)
+            .scores(&self.placement, &nodes, &[]);
+        let best = scores.iter().copied().max().unwrap_or(0);
+        let good = nodes.into_iter().zip(scores).filter(|(_, score)| score + leeway >= best);
+        self.rng.choice(Vec::from_iter(good)).map(|(node, _)| node)
+    }
+
+    /// Returns the nodes of a rollout's new pods, if sharing one can do harm.
+    fn nodes_of_new_siblings(&self, index: usize) -> NodeSet {
+        let rollout = self.model.pods[index].rollout.map(|it| &self.model.rollouts[it]);
+        let rollout = rollout
+            .filter(|it| !it.ports.is_empty() || scheduling::minds_others(&it.plan.template.spec));
+        let pods = rollout.into_iter().flat_map(|it| &self.pods[it.new.clone()]);
+        pods.filter_map(|pod| pod.node).collect()
+    }
+
+    /// Removes pods of a lower priority so that a pod fits, and returns their node.
+    fn preempt(&mut self, index: usize) -> Option<NodeId> {
+        let pod = &self.model.pods[index];
+        let rollout = pod.rollout.filter(|_| preemption::may_preempt(&pod.pod.spec))?;
+        let (incoming, priority) = (Incoming::of(pod.pod), preemption::priority(&pod.pod.spec));
+        // The room of an old pod that is stopping is as good as free, so nobody has to give way.
+        let old = &self.pods[self.model.rollouts[rollout].old.clone()];
+        let stops = |node| !self.placement.is_silent(self.placement.node(node).name());
+        if priority <= self.model.simulator.lowest_priority()
+            || old.iter().any(|it| it.phase == Phase::Terminating && it.node.is_some_and(stops))
+                && self.luck != Luck::Worst
+        {
+            return None;
+        }
+        let decisions = scheduling::decide(&self.placement, &incoming);
+        let mut nodes = preemption::preemption_candidates(&self.placement, &decisions, priority);
+        nodes.retain(|node| pod.pinned.is_none_or(|pinned| pinned == *node));
+        self.rng.shuffle(&mut nodes);
+        let rules = preemption::Rules {
+            priority,
+            guards: &[],
+            since: &|_| None,
+            takes: &|decision| !matches!(decision, Decision::Refused(_)),
+        };
+        let options = nodes.into_iter().filter_map(|node| {
+            preemption::victims(&self.placement, &incoming, &rules, node, self.luck == Luck::Worst)
+        });
+        let options = preemption::best(options.take(MAX_PREEMPTION_NODES).collect());
+        let chosen = self.rng.choice(options)?;
+        for victim in &chosen.victims {
+            if !victim.terminating {
+                self.preempted[rollout].insert((victim.namespace.into(), victim.name.into()));
+            }
+            self.evict(chosen.node, victim);
+        }
+        self.contended = true;
+        Some(chosen.node)
+    }
+
+    fn evict(&mut self, node: NodeId, victim: &Occupant<'a>) {
+        let Some(index) = self.find_pod(node, victim) else {
+            self.placement.remove(node, victim.namespace, victim.name);
+            return;
+        };
+        self.remove(index);
+        // Its controller asks for it again.
+        if self.model.pods[index].updated {
+            self.set_phase(index, Phase::Requested);
+        }
+    }
+
+    /// Returns the index of a node's occupant, if it takes part in the run.
+    pub(super) fn find_pod(&self, node: NodeId, occupant: &Occupant<'_>) -> Option<usize> {
+        (0..self.pods.len()).find(|index| {
+            self.pods[*index].node == Some(node)
+                && self.model.pods[*index].pod.key() == (occupant.namespace, occupant.name)
+        })
+    }
+}
+
+/// Keeps only the preferred nodes, if there are any.
+fn prefer(nodes: &mut Vec<NodeId>, is_preferred: impl Fn(&NodeId) -> bool) {
+    let preferred = Vec::from_iter(nodes.iter().copied().filter(is_preferred));
+    if !preferred.is_empty() {
+        *nodes = preferred;
+    }
+}

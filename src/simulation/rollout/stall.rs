@@ -1,0 +1,292 @@
+//! What keeps a new pod from being created, scheduled or Ready.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use crate::cluster::ids::NodeId;
+use crate::document::words::some_of;
+use crate::kubernetes::host_ports::{self, BoundPort};
+use crate::kubernetes::scheduling::{self, Decision, Incoming, NodeSet, node_ports};
+
+use super::model::PodRequest;
+use super::plan::Strategy;
+use super::run::{Luck, Phase, Run};
+
+/// The reason why a rollout does not finish.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Stall {
+    /// A new pod fits on no node.
+    NoNode {
+        /// The scheduler's messages, each with its nodes.
+        refusals: BTreeMap<String, Vec<String>>,
+        /// Whether it would fit if the old pods were gone.
+        old_pods_block: bool,
+    },
+    /// A new pod's host port is in use. It crash-loops if the scheduler cannot see that.
+    HostPort {
+        crashes: bool,
+        holders: Vec<PortHolder>,
+    },
+    /// A new pod waits for a volume that is attached to another node.
+    Volume {
+        claim: String,
+        holder: String,
+        node: String,
+    },
+    /// A quota rejects a new pod with this message.
+    Quota(String),
+    /// Other admission plugins reject every new pod with this message.
+    Refused(String),
+    /// The webhook with this name has no endpoint.
+    Webhook(String),
+    /// A new pod has a node, but does not become Ready for this reason.
+    NotRunning(String),
+    /// No kubelet confirms that an old pod has stopped.
+    DeadNode {
+        pod: String,
+        node: String,
+    },
+    /// The controller waits for this old pod to become Ready.
+    UnreadyPod(String),
+    Paused,
+}
+
+/// A pod that binds a host port which a new pod needs.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct PortHolder {
+    pub node: String,
+    /// `None` for another new pod, whose name is not known yet.
+    pub pod: Option<String>,
+    pub port: BoundPort,
+}
+
+impl fmt::Display for Stall {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoNode { old_pods_block: true, .. } => {
+                write!(out, "no node has room for a new pod while the old ones run")
+            }
+            Self::NoNode { .. } => write!(out, "a new pod fits on no node"),
+            Self::HostPort { crashes, holders } => {
+                let port = holders.first().map_or(0, |holder| holder.port.port);
+                let fate = if *crashes { "crash-loops" } else { "stays Pending" };
+                write!(out, "host port {port} is in use, so the new pod {fate}")
+            }
+            Self::Volume { claim, node, .. } => {
+                write!(
+                    out,
+                    "a new pod waits for the ReadWriteOnce claim {claim}, which is in use on {node}"
+                )
+            }
+            Self::Quota(why) | Self::Refused(why) => write!(out, "a new pod is rejected ({why})"),
+            Self::Webhook(name) => {
+                write!(out, "webhook {name} has to admit its pods, and has no ready endpoint")
+            }
+            Self::NotRunning(why) => write!(out, "a new pod does not become Ready ({why})"),
+            Self::DeadNode { pod, node } => {
+                write!(out, "{pod} stays Terminating, as {node} does not respond")
+            }
+            Self::UnreadyPod(pod) => write!(out, "it waits for {pod} to be Ready"),
+            Self::Paused => write!(out, "it is paused"),
+        }
+    }
+}
+
+impl Stall {
+    /// Returns the facts behind the stall that its message leaves out.
+    pub fn evidence(&self) -> Vec<String> {
+        match self {
+            Self::NoNode { refusals, .. } => refusals
+                .iter()
+                .map(|(why, nodes)| format!("{}: {why}", some_of(nodes, 4)))
+                .collect(),
+            Self::HostPort { holders, .. } => holders.iter().map(ToString::to_string).collect(),
+            Self::Volume { holder, node, .. } => vec![
+                format!("{holder} has the volume on {node}"),
+                "the scheduler does not check where a volume is attached".to_owned(),
+            ],
+            other => vec![other.to_string()],
+        }
+    }
+}
+
+impl fmt::Display for PortHolder {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let pod = self.pod.as_deref().unwrap_or("another new pod");
+        write!(out, "{}: {pod} binds {} ({})", self.node, self.port.port, self.port.from)
+    }
+}
+
+impl Run<'_> {
+    /// Returns why a rollout has not finished at the end of the run.
+    pub(super) fn stall(&self, index: usize) -> Option<Stall> {
+        let rollout = &self.model.rollouts[index];
+        if self.has_finished(index) {
+            return None;
+        }
+        if rollout.plan.strategy == Strategy::Paused {
+            return Some(Stall::Paused);
+        }
+        let name = |pod: usize| self.model.pods[pod].pod.metadata.name.clone();
+        let old_in = |phase| rollout.old.clone().find(|pod| self.pods[*pod].phase == phase);
+        let mut awaited = match rollout.plan.strategy {
+            Strategy::ScaleUp => rollout.old.clone(),
+            _ => rollout.new.clone(),
+        };
+        let of_new_pod = awaited.find_map(|pod| match self.pods[pod].phase {
+            Phase::Requested => self.creation_blocker(pod),
+            Phase::Pending => Some(self.scheduling_blocker(index, pod)),
+            Phase::Starting => self.start_blocker(pod, self.pods[pod].node),
+            _ => None,
+        });
+        let undeletable =
+            self.outdated(index).find_map(|it| self.webhook_blocker(it, PodRequest::Delete));
+        let on_dead_node = old_in(Phase::Terminating).map(|pod| Stall::DeadNode {
+            pod: name(pod),
+            node: self.model.pods[pod].pod.node_name.to_string(),
+        });
+        let unready =
+            [Phase::Unready, Phase::Pending, Phase::Starting].into_iter().find_map(old_in);
+        let unready = || Stall::UnreadyPod(unready.map_or_else(|| "an old pod".to_owned(), name));
+        Some(of_new_pod.or(undeletable).or(on_dead_node).unwrap_or_else(unready))
+    }
+
+    fn webhook_blocker(&self, pod: usize, request: PodRequest) -> Option<Stall> {
+        self.unavailable_webhook(pod, request).map(|name| Stall::Webhook(name.to_owned()))
+    }
+
+    /// Returns why the API server rejects a pod now.
+    pub(super) fn creation_blocker(&self, index: usize) -> Option<Stall> {
+        let pod = &self.model.pods[index];
+        let exceeded =
+            |quota: &usize| self.model.quotas[*quota].0.exceeded(&self.usage[*quota], &pod.charge);
+        (self.model.rollouts[pod.rollout?].refusal.clone().map(Stall::Refused))
+            .or_else(|| self.webhook_blocker(index, PodRequest::Create))
+            .or_else(|| pod.quotas.iter().find_map(exceeded).map(Stall::Quota))
+    }
+
+    fn scheduling_blocker(&self, rollout: usize, index: usize) -> Stall {
+        if let Some(stall) = self.webhook_blocker(index, PodRequest::Bind) {
+            return stall;
+        }
+        let pod = &self.model.pods[index];
+        let incoming = Incoming::of(pod.pod);
+        let mut without_old = self.placement.clone();
+        for old in self.model.rollouts[rollout].old.clone() {
+            if let Some(node) = self.pods[old].node {
+                without_old.remove(
+                    node,
+                    incoming.namespace,
+                    &self.model.pods[old].pod.metadata.name,
+                );
+            }
+        }
+        let decisions = scheduling::decide_all(&self.placement, &incoming);
+        let (mut refusals, mut holders) = (BTreeMap::<_, Vec<_>>::new(), Vec::new());
+        let mut portless = pod.pod.spec.clone();
+        let spec = &mut *portless;
+        spec.containers
+            .iter_mut()
+            .chain(spec.init_containers.iter_mut())
+            .for_each(|it| it.ports.clear());
+        let portless = Incoming { spec: &portless, ..incoming };
+        for (decision, nodes) in decisions {
+            let Decision::Refused(refusal) = decision else { continue };
+            let nodes: NodeSet =
+                nodes.iter().filter(|it| pod.pinned.is_none_or(|own| own == *it)).collect();
+            for node in nodes.iter().filter(|_| refusal.plugin == node_ports::PLUGIN) {
+                // The port is the cause only where nothing else is in the way.
+                if !matches!(
+                    scheduling::decide_on(&self.placement, &portless, node),
+                    Decision::Refused(_)
+                ) {
+                    holders.extend(self.port_holders(index, node, true));
+                }
+            }
+            let names =
+                Vec::from_iter(nodes.iter().map(|it| self.placement.node(it).name().to_owned()));
+            if !names.is_empty() {
+                refusals.entry(refusal.words).or_default().extend(names);
+            }
+        }
+        if !holders.is_empty() {
+            return Stall::HostPort { crashes: false, holders };
+        }
+        refusals.values_mut().for_each(|nodes| nodes.sort());
+        let old_pods_block = pod.updated
+            && match pod.pinned {
+                Some(node) => {
+                    scheduling::decide_on(&without_old, &incoming, node) == Decision::Fits
+                }
+                None => scheduling::finds_place(&without_old, &incoming, true),
+            };
+        Stall::NoNode { refusals, old_pods_block }
+    }
+
+    /// Returns why a pod cannot become Ready on a node now. The scheduler checks none of this.
+    pub(super) fn start_blocker(&self, index: usize, node: Option<NodeId>) -> Option<Stall> {
+        let pod = &self.model.pods[index];
+        let (rollout, node) = (&self.model.rollouts[pod.rollout?], node?);
+        let name = self.placement.node(node).name();
+        let obstacle = rollout.obstacles.iter().find(|it| {
+            it.nodes.contains(node) && (it.certain || !it.only_choice && self.luck == Luck::Worst)
+        });
+        let why = (obstacle.map(|it| format!("on {name}, {}", it.why)))
+            .or_else(|| self.placement.is_silent(name).then(|| format!("{name} does not respond")))
+            .or_else(|| rollout.never_ready.clone().filter(|_| pod.updated));
+        if let Some(why) = why {
+            return Some(Stall::NotRunning(why));
+        }
+        let holders = self.port_holders(index, node, false);
+        (self.volume_blocker(index, node))
+            .or_else(|| (!holders.is_empty()).then_some(Stall::HostPort { crashes: true, holders }))
+            .or_else(|| self.webhook_blocker(index, PodRequest::ReportStatus))
+    }
+
+    /// Checks for a Multi-Attach error (`pkg/controller/volume/attachdetach/reconciler`).
+    fn volume_blocker(&self, index: usize, node: NodeId) -> Option<Stall> {
+        let pod = &self.model.pods[index];
+        let mut disks = pod.disks.iter().filter(|disk| disk.certain || self.luck != Luck::Best);
+        disks.find_map(|disk| {
+            let users = self.model.pods.iter().zip(&self.pods).filter(|(other, state)| {
+                state.started
+                    && other.disks.iter().any(|it| it.claim == disk.claim)
+                    && other.pod.metadata.namespace == pod.pod.metadata.namespace
+            });
+            let users = users.map(|(other, state)| (other.pod, state.node));
+            let other_user = disk.other_user.map(|it| (it, self.placement.index(&it.node_name)));
+            let (holder, at) = users.chain(other_user).find(|(_, at)| *at != Some(node))?;
+            Some(Stall::Volume {
+                claim: disk.claim.to_owned(),
+                holder: holder.metadata.name.clone(),
+                node: self.placement.node(at?).name().to_owned(),
+            })
+        })
+    }
+
+    /// Returns the pods on a node that bind one of a pod's host ports. With `reserved`, pods that
+    /// have not started count, too.
+    fn port_holders(&self, index: usize, node: NodeId, reserved: bool) -> Vec<PortHolder> {
+        let rollout = self.model.pods[index].rollout.map(|it| &self.model.rollouts[it]);
+        let Some(wanted) = rollout.map(|it| &it.ports).filter(|it| !it.is_empty()) else {
+            return Vec::new();
+        };
+        let state = self.placement.node(node);
+        let mut holders = Vec::new();
+        for occupant in state.occupants() {
+            let mut ports = host_ports::bound(occupant.spec).into_iter();
+            let Some(port) =
+                ports.find(|port| wanted.iter().any(|it| host_ports::collide(it, port)))
+            else {
+                continue;
+            };
+            let other = self.find_pod(node, &occupant);
+            if other.is_none_or(|other| other != index && (reserved || self.pods[other].started)) {
+                let is_new = other.is_some_and(|other| self.model.pods[other].updated);
+                let pod = (!is_new).then(|| occupant.name.to_owned());
+                holders.push(PortHolder { node: state.name().to_owned(), pod, port });
+            }
+        }
+        holders
+    }
+}
