@@ -75,9 +75,11 @@ impl Kubelets {
                 let (mut heartbeat, mut provision) = (Instant::now(), Instant::now());
                 while !stop.load(Ordering::Relaxed) {
                     if heartbeat <= Instant::now() {
-                        heartbeat = Instant::now() + Duration::from_secs(5);
                         player.adopt();
                         player.beat();
+                        // With many nodes, renewing all leases would leave no time for the pods.
+                        let seconds = if player.addresses.len() > 30 { 20 } else { 5 };
+                        heartbeat = Instant::now() + Duration::from_secs(seconds);
                     }
                     if provision <= Instant::now() {
                         provision = Instant::now() + Duration::from_millis(500);
@@ -203,7 +205,7 @@ impl Player {
     /// Makes the volumes of claims for which the scheduler has chosen a node, as a provisioner
     /// does.
     fn provision(&self) {
-        for claim in self.api.list("/api/v1/persistentvolumeclaims") {
+        for claim in self.api.watched("/api/v1/persistentvolumeclaims") {
             let chosen =
                 claim["metadata"]["annotations"]["volume.kubernetes.io/selected-node"].is_string();
             if !chosen || text(&claim, "/status/phase") != "Pending" {

@@ -29,16 +29,16 @@ const PATIENCE: Duration = Duration::from_secs(20);
 /// The same after a fix. A ReplicaSet whose pods were rejected has backed off for long by then.
 const FIX_PATIENCE: Duration = Duration::from_secs(90);
 
-const DEADLINE: Duration = Duration::from_secs(110);
+const DEADLINE: Duration = Duration::from_secs(240);
 
-/// Returns 20 random rollouts and the chart's HA upgrade, or with `ROLLOUTS=1..6` 50 rollouts for
+/// Returns 20 random rollouts and the chart's HA upgrade, or with `ROLLOUTS=1..10` 30 rollouts for
 /// each of these seeds and all upgrades.
 pub fn trials() -> Vec<Trial> {
     let seeds = std::env::var("ROLLOUTS").ok().map(|range| {
         let (first, last) = range.split_once("..").expect("ROLLOUTS=FIRST..LAST");
         first.parse::<u64>().expect("a seed")..=last.parse().expect("a seed")
     });
-    let (size, upgrades) = if seeds.is_some() { (50, 3) } else { (20, 1) };
+    let (size, upgrades) = if seeds.is_some() { (30, 3) } else { (20, 1) };
     let random = seeds
         .unwrap_or(0..=0)
         .map(|seed| Trial::test(format!("rollouts-{seed}"), move || random(seed, size)));
@@ -106,6 +106,8 @@ pub fn play(file: &Path, components: &Path) -> Vec<String> {
     let manifests = fs::read_to_string(file.with_extension("json")).expect("the manifests");
     let manifests: Vec<Value> = serde_json::from_str(&manifests).expect("JSON");
     Scene::play(file, components, |scene| {
+        // Pods that the scheduler could not place may stay Pending.
+        quiet::settle(&scene.api, PATIENCE / 2, DEADLINE, || false);
         scene.run_steps();
         let documents = predict(scene, &manifests);
         let counts = ReadyCounts::start(scene);

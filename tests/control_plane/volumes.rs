@@ -75,12 +75,17 @@ impl Volumes {
                 let _ = api.merge(&path, &json!({"status": {"attached": true}}));
             }
         }
+        let mut by_node: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+        for pod in pods.iter().filter(|pod| pod["spec"]["volumes"].is_array()) {
+            let mut volumes = self.used_by(pod).peekable();
+            if volumes.peek().is_some()
+                && !matches!(text(pod, "/status/phase"), "Succeeded" | "Failed")
+            {
+                by_node.entry(text(pod, "/spec/nodeName")).or_default().extend(volumes);
+            }
+        }
         for (name, node) in self.nodes.iter().filter(|(name, _)| !silent.contains(*name)) {
-            let running = pods.iter().filter(|pod| {
-                text(pod, "/spec/nodeName") == name
-                    && !matches!(text(pod, "/status/phase"), "Succeeded" | "Failed")
-            });
-            let used: BTreeSet<&str> = running.flat_map(|pod| self.used_by(pod)).collect();
+            let used = by_node.remove(name.as_str()).unwrap_or_default();
             if used != in_use(node) {
                 let status = json!({"status": {"volumesInUse": used}});
                 let _ = api.merge(&format!("/api/v1/nodes/{name}/status"), &status);

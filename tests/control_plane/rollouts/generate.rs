@@ -137,9 +137,12 @@ impl Pool<'_> {
                         "containers": [{"name": "main", "image": "example:1", "resources": {"requests": {"cpu": cpu.to_string()}}}]}}}});
         if kind != "DaemonSet" {
             workload["spec"]["replicas"] = nodes.len().into();
-            self.batch.place.insert(format!("{kind}/{}/{name}", self.namespace), nodes);
         }
         self.set_strategy(&mut workload);
+        // An ordered StatefulSet creates its pods one by one, so the scheduler places them.
+        if kind != "DaemonSet" && workload["spec"]["podManagementPolicy"] != "OrderedReady" {
+            self.batch.place.insert(format!("{kind}/{}/{name}", self.namespace), nodes);
+        }
         self.constrain(&mut workload, constraint, 7000 + index);
         let manifest = self.changed(workload.clone(), constraint);
         self.batch.objects.push(workload);
