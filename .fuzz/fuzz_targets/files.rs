@@ -49,6 +49,7 @@ fuzz_target!(|bytes: &[u8]| {
         flags,
         flag_words: Vec::new(),
         one_by_one: bytes.len() % 3 == 0,
+        max_downtime: None,
         accept: Vec::new(),
         kubectl: Kubectl::default(),
         release: None,
