@@ -108,7 +108,7 @@ fn preflight(
     max_downtime: Option<Duration>,
 ) -> RolloutPreflight {
     let request =
-        Request { accept: Vec::new(), kubectl: Kubectl::default(), all: true, namespace: None };
+        Request { accept: Vec::new(), kubectl: Kubectl::default(), all: true, namespace: None }; only: None,
     assess(snapshot, change, &Options { each, max_downtime, request: &request })
 }
 

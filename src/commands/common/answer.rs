@@ -326,7 +326,7 @@ fn judge<Q: Question>(
         }
     }
     let _working = Progress::new("checking the cluster", Instant::now());
-    question.assess_in_context(snapshot, &found, request, connection)
+    question.assess_in_context(snapshot, &found, &request, connection)
 }
 
 /// Returns whether anything shows that the namespace exists. A mistyped one must not pass a gate.
