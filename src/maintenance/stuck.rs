@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
-use crate::catalog::drainers::{self, End, Hold};
+use crate::catalog::drainers::{self, Drainer, End, Hold};
 use crate::checks::assessed::{Request as Asked, header, sort};
 use crate::checks::failure::current;
 use crate::checks::{finding, object};
@@ -56,6 +56,7 @@ pub fn assess(
     ways: impl Fn(&mut DrainPreflight, &Request),
 ) -> StuckNodes {
     let mut nodes = Vec::new();
+    let mut assumed = Vec::new();
     let mut findings: Vec<Finding> = Vec::new();
     let mut not_assessed: BTreeSet<NotAssessed> = BTreeSet::new();
     let mut provided: Vec<Provided> = Vec::new();
@@ -65,7 +66,15 @@ pub fn assess(
         let mut drain = preflight::assess(snapshot, found, &request);
         let state = state(snapshot, node, &hold, &drain);
         let known = nodes.iter().filter(|node: &&HeldNode| node.state == HeldState::Stuck).count();
-        if state == HeldState::Stuck && known < WAYS {
+        let drainer = hold.by.and_then(drainers::named);
+        assumed.extend(
+            drainer.and_then(|by| drainers::as_set(by, snapshot, &request.nodes).assumed()),
+        );
+        let refusing = drainer.filter(|by| by.if_refused.is_some());
+        if let Some(by) = refusing.filter(|_| drain.drain.outcome == DrainOutcome::Refused) {
+            // The search would add flags of kubectl, which this drainer does not take.
+            drain.findings.iter_mut().for_each(|finding| by.advise_on_refusal(finding));
+        } else if state == HeldState::Stuck && known < WAYS {
             ways(&mut drain, &request);
             drain.ways.extend(without_awaited(snapshot, found, &request, &drain));
             done_already(&mut drain, &hold, asked);
@@ -91,8 +100,12 @@ pub fn assess(
     nodes.sort_by_key(|node| (node.state, node.since.clone(), node.node.clone()));
     let verdict = Verdict::of(&findings);
     let provided = Provided::all(provided.iter()).filter(|_| verdict == Verdict::Unknown);
+    let mut header = header("StuckNodes", snapshot, found.one());
+    assumed.sort_by(|one, other| one.what.cmp(&other.what));
+    assumed.dedup();
+    header.assumed.extend(assumed);
     StuckNodes {
-        header: Header { provided, ..header("StuckNodes", snapshot, found.one()) },
+        header: Header { provided, ..header },
         verdict,
         nodes,
         failed_nodes,
@@ -124,7 +137,9 @@ fn request(snapshot: &Snapshot, node: &Node, hold: &Hold, asked: &Asked) -> Requ
         flag_words,
         one_by_one: false,
         later: Vec::new(),
-        by: DrainedBy::KUBECTL,
+        by: drainer
+            .filter(|by| by.if_refused.is_some())
+            .map_or(DrainedBy::KUBECTL, Drainer::in_findings),
         accept: Vec::new(),
         max_downtime: None,
         kubectl: asked.kubectl.clone(),

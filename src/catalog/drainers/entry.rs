@@ -1,6 +1,9 @@
 //! The types that describe a drainer in the catalog.
 
+use crate::cluster::snapshot::Assumed;
+use crate::document::codes::Code;
 use crate::document::drained_by::{Afterwards, DrainedBy};
+use crate::document::finding::{Finding, Remedy};
 
 use super::marks::Mark;
 use crate::document::words::minutes;
@@ -227,6 +230,23 @@ impl Drainer {
     /// Returns everything that a prediction for this drainer assumes.
     pub fn assumptions(&self) -> Vec<&'static str> {
         self.unread_limit.into_iter().chain(self.open.iter().copied()).collect()
+    }
+
+    /// Returns the assumptions as an entry of a document's header.
+    pub fn assumed(&self) -> Option<Assumed> {
+        let assumptions = self.assumptions();
+        (!assumptions.is_empty()).then(|| Assumed {
+            what: format!("{}: {}", self.title, assumptions.join("; ")),
+            why: "its settings were not read, or its behavior is not documented".to_owned(),
+            given: false,
+        })
+    }
+
+    /// Replaces the advice to add a flag of kubectl with the drainer's own setting.
+    pub fn advise_on_refusal(&self, finding: &mut Finding) {
+        if let Some(text) = self.if_refused.filter(|_| finding.code == Code::DrainRefused) {
+            finding.remedy = Remedy::new(text);
+        }
     }
 
     /// Returns the title with its article capitalized, for the start of a sentence.

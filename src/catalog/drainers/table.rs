@@ -9,7 +9,7 @@ use super::marks::Mark;
 const PODS: &str = "it evicts the same pods as kubectl drain --force, all together";
 
 /// The assumption about a cloud's node pool, whose settings are not in the cluster.
-const POOL: &str = "the node pool has the default timeout and surge";
+const POOL: &str = "the node pool has the default timeout, and replaces one node at a time";
 
 const EKS_PAGE: &str =
     "https://docs.aws.amazon.com/eks/latest/userguide/managed-node-update-behavior.html";
@@ -418,7 +418,7 @@ pub static DRAINERS: &[Drainer] = &[
         end: End::Breaks,
         new_node: NewNode::First,
         old_node: OldNode::Gone,
-        open: &[PODS],
+        open: &[PODS, "surge upgrades are on, and replace one node at a time"],
         pool: Some("doks.digitalocean.com/node-pool"),
         owns: &[Mark::Label("doks.digitalocean.com/node-pool")],
         writes: &[],

@@ -10,7 +10,7 @@ use crate::checks::budgets::demand;
 use crate::checks::drain::sequence::Tally;
 use crate::checks::{count, finding, object};
 use crate::cluster::objects::{Pod, PodDisruptionBudget};
-use crate::cluster::snapshot::{Assumed, Snapshot};
+use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Helps, Remedy, Severity, Verdict};
 use crate::document::header::Header;
@@ -156,12 +156,7 @@ pub(super) fn document(
 
 /// Adds what the drainer's entry assumes but does not read.
 pub(super) fn with_assumptions(drainer: &Drainer, mut header: Header) -> Header {
-    let assumptions = drainer.assumptions();
-    header.assumed.extend((!assumptions.is_empty()).then(|| Assumed {
-        what: format!("{}: {}", drainer.title, assumptions.join("; ")),
-        why: "its settings were not read, or its behavior is not documented".to_owned(),
-        given: false,
-    }));
+    header.assumed.extend(drainer.assumed());
     header
 }
 
@@ -372,9 +367,7 @@ fn advised(asked: &Asked<'_>, finding: &Finding) -> Finding {
     if asked.drainer.old_node == OldNode::Gone && finding.remedy.helps == Helps::After {
         finding.remedy = Remedy::new("add or free a node that can run it");
     }
-    if let Some(text) = asked.drainer.if_refused.filter(|_| finding.code == Code::DrainRefused) {
-        finding.remedy = Remedy::new(text);
-    }
+    asked.drainer.advise_on_refusal(&mut finding);
     finding
 }
 
