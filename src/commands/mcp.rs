@@ -78,6 +78,18 @@ const TOOLS: &[Tool] = &[
         some: &["drain-plan"],
     },
     Tool {
+        name: "rollout_preflight",
+        about: "Whether a restart or a new image of these workloads would finish or stall, and what \
+            goes down. Without workloads, each one of the cluster on its own.",
+        takes: &[Parameter {
+            name: "workloads",
+            about: "Workloads as KIND/NAME, such as deployment/web, in any namespace.",
+            form: Form::Names,
+        }],
+        all: &["rollout-preflight", "-A"],
+        some: &["rollout-preflight", "-A"],
+    },
+    Tool {
         name: "node_failure",
         about: "What goes down if these nodes fail without warning, for how long, and what to do. \
             Without nodes, each node of the cluster as if it failed alone.",
