@@ -132,7 +132,8 @@ fn content(spec: &PodSpec, container: &Container, mount: &str) -> Content {
     if scratch || within(SCRATCH_DIRECTORIES) {
         Content::Scratch
     } else if !within(DATA_DIRECTORIES) && !holds_configured_directory(container, path) {
-        Content::Unknown
+        let is_generated = ["conf", "config", "etc"].iter().any(|name| path.ends_with(name));
+        if is_generated { Content::Scratch } else { Content::Unknown }
     } else if is_replicated(spec, path) {
         Content::ReplicatedData
     } else {

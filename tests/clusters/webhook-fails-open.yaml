@@ -6,7 +6,7 @@ run:
   sidecar/hook: {on: [sidecar]}
   sidecar/web: {on: [sidecar, spare], pod: {spec: {containers: [{name: main}, {name: vault-agent}]}}}
   opt-in/hook: {on: [opt-in]}
-  opt-in/web: {on: [opt-in, spare]}
+  opt-in/web: {on: [opt-in, spare], pod: {spec: {containers: [{name: main}, {name: vault-agent}]}}}
   alone/hook: {on: [alone]}
   alone/web: {on: [spare, spare]}
   validating/hook: {on: [validating]}
@@ -34,7 +34,14 @@ cases:
     outcome: finishes
     exit: 1
     findings: [webhook-unserved: at-risk]
-  a sidecar injector left the evicted pod alone:
+  the sidecar is recognized without the template:
+    ask: [sidecar]
+    without: [ReplicaSet, Deployment]
+    verdict: at-risk
+    outcome: finishes
+    exit: 1
+    findings: [webhook-unserved: at-risk]
+  the only sidecar of the evicted pod is that of another injector:
     ask: [opt-in]
     verdict: at-risk
     outcome: finishes

@@ -8,13 +8,13 @@ use crate::simulation::model::Candidate;
 
 use super::Context;
 
-/// Suffixes of the names of webhooks that change only pods that opt in, and always add a container
-/// to those.
-const SIDECAR_INJECTORS: [&str; 4] = [
-    "linkerd-proxy-injector.linkerd.io",
-    "sidecar-injector.dapr.io",
-    "sidecar-injector.istio.io",
-    "vault.hashicorp.com",
+/// Webhooks that change only pods that opt in, and always add a container to those: the end of the
+/// webhook's name, and the start of the container's.
+const SIDECAR_INJECTORS: [(&str, &str); 4] = [
+    ("linkerd-proxy-injector.linkerd.io", "linkerd-proxy"),
+    ("sidecar-injector.dapr.io", "daprd"),
+    ("sidecar-injector.istio.io", "istio-proxy"),
+    ("vault.hashicorp.com", "vault-agent"),
 ];
 
 /// Describes a replacement that may be created without the change of one of the `open` webhooks,
@@ -53,12 +53,17 @@ fn misses(context: &Context<'_>, backend: BackendId, hook: WebhookId, id: Candid
     let (candidate, configured) = (&model.candidates[id], &model.hooks[hook].configured);
     let Some(template) = model.controller_of(id).and_then(|it| it.template) else { return false };
     let backend = &model.backends[backend];
+    let sidecar = sidecar_of(configured.webhook);
+    // The name also identifies a sidecar where the owner's template is not known.
+    let has_sidecar = match sidecar {
+        Some(name) => containers(&candidate.pod.spec).any(|it| it.name.starts_with(name)),
+        None => injected_container(candidate).is_some(),
+    };
     // A webhook can change fields that are not read, such as `env`, so a matching rule is enough.
     // Better evidence is needed where it most likely left the running pod alone.
-    let needs_evidence = backend.down_before()
-        || backend.candidates.contains(&id)
-        || injects_sidecars(configured.webhook);
-    if !configured.mutating || needs_evidence && injected_container(candidate).is_none() {
+    let needs_evidence =
+        sidecar.is_some() || backend.down_before() || backend.candidates.contains(&id);
+    if !configured.mutating || needs_evidence && !has_sidecar {
         return false;
     }
     let request = Request::pod(Operation::Create, "", template.namespace, template.labels);
@@ -66,8 +71,9 @@ fn misses(context: &Context<'_>, backend: BackendId, hook: WebhookId, id: Candid
         && trace.final_states.iter().any(|end| trace.replacement(end, id).is_some())
 }
 
-fn injects_sidecars(webhook: &Webhook) -> bool {
-    SIDECAR_INJECTORS.iter().any(|suffix| webhook.name.ends_with(suffix))
+fn sidecar_of(webhook: &Webhook) -> Option<&'static str> {
+    let known = SIDECAR_INJECTORS.iter().find(|(suffix, _)| webhook.name.ends_with(suffix));
+    known.map(|(_, container)| *container)
 }
 
 /// Returns the name of a container that the pod has and its template lacks.
