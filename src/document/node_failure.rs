@@ -230,6 +230,9 @@ pub struct FailureSummary {
     /// Name of the failed zone; absent with `--each`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub zone: Option<String>,
+    /// Zone of the failed node with `--each`, if it has one.
+    #[serde(skip)]
+    pub node_zone: Option<String>,
     /// Names of the failed nodes.
     pub nodes: Vec<String>,
     /// Verdict for this failure.

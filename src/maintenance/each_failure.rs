@@ -69,7 +69,10 @@ pub fn assess(
         .map(|provided| Provided { verdict: provided.verdict.max(known), ..provided });
     let (mut failures, mut findings, mut not_assessed) = (Vec::new(), Vec::new(), BTreeSet::new());
     for (domain, document) in domains.iter().zip(documents) {
+        let node = domain.nodes.first().and_then(|name| snapshot.nodes.find("", name));
+        let node_zone = node.filter(|_| domain.zone.is_none()).map(|node| zone_key(node).1);
         failures.push(FailureSummary {
+            node_zone: node_zone.filter(|zone| !zone.is_empty()).map(str::to_owned),
             zone: domain.zone.clone(),
             nodes: document.nodes,
             verdict: document.verdict,

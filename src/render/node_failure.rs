@@ -37,6 +37,7 @@ impl Report for NodeFailure {
         let mut page = Page::new(format!("Failure of {}", words::nodes(&self.nodes)));
         let headline = headline(self, wide);
         let said = headline.text.clone();
+        page.picture = wide.then(|| super::pictures::timeline::failure(self)).flatten();
         page.section("", [headline.into()]);
         page.section("Workloads", workloads(self, wide));
         page.section("To do now", commands_now(self, wide));
@@ -280,6 +281,7 @@ impl Report for NodeFailures {
         let by_zone = self.failures.iter().any(|row| row.zone.is_some());
         let noun = if by_zone { "zone" } else { "node" };
         let mut page = Page::new(format!("Failure of each {noun}"));
+        page.picture = wide.then(|| super::pictures::tiles::failures(self)).flatten();
         page.section("", [each_headline(self, noun, wide).into()]);
         let headers =
             [if by_zone { "ZONE" } else { "NODE" }, "VERDICT", "STAY DOWN", "RECOVER", "WORST"];

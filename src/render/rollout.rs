@@ -192,6 +192,7 @@ impl Report for RolloutPreflight {
         let notes = headline.notes.iter().map(|note| note.text.as_str());
         let said = Vec::from_iter(notes.chain([headline.text.as_str()])).join(" ");
         let mut page = Page::new("Rollout preflight");
+        page.picture = wide.then(|| super::pictures::timeline::rollouts(self)).flatten();
         page.section("", [headline.into()]);
         page.section("Rollouts", self.table(wide));
         page.findings(&self.findings, &said, wide);

@@ -106,6 +106,9 @@ fn pages_for_3_nodes_have_no_layout_problem() {
         {
             pages.with_picture(arguments, cluster);
         }
+        for arguments in ["rollout-preflight -A", "node-failure cp-1", "node-failure --each-zone"] {
+            pages.with_picture(arguments, cluster);
+        }
         for arguments in ["pdb", "leases", "control-plane", "gpu", "stuck", "drain-plan --by eks"] {
             pages.add(arguments, &page(arguments, cluster), "");
         }
@@ -124,6 +127,8 @@ fn pages_for_300_nodes_have_no_layout_problem() {
         &format!("drain-preflight {}", node_name(0)),
         "drain-preflight --each",
         &format!("drain-plan {some_nodes}"),
+        &format!("node-failure {}", node_name(0)),
+        "node-failure --each",
         "placement -A",
         "verify",
     ] {

@@ -287,7 +287,7 @@ impl Grid {
         Ok(false)
     }
 
-    /// Writes the cells. Without `room` for the last column, only its worst entries are written,
+    /// Writes the cells. Without `room` for the last column, only its warnings are written,
     /// below their rows.
     fn write_text(
         &self,
@@ -303,8 +303,10 @@ impl Grid {
         }
         for (cells, row) in text.rows.iter().zip(&self.rows) {
             write_row(cells, widths, room, style, out)?;
-            let severe = matches!(row.effect.tint, Some(Tint::Bad | Tint::Unknown));
-            let effect = (room.is_none() && severe).then_some((&row.effect.text, row.effect.tint));
+            // The row already shows that a single replica goes down with its node.
+            let obvious = row.effect.tint == Some(Tint::Risk) && row.replicas.len() == 1;
+            let notable = row.effect.tint.is_some() && !obvious;
+            let effect = (room.is_none() && notable).then_some((&row.effect.text, row.effect.tint));
             for (note, tint) in effect.into_iter().chain(row.notes.iter().map(|it| (it, None))) {
                 for line in wrap(&harmless(note, style.ascii), available.saturating_sub(GAP)) {
                     writeln!(out, "{:GAP$}{}", "", style.paint(&line, tint))?;

@@ -8,6 +8,7 @@ pub mod grid;
 pub mod moves;
 pub mod steps;
 pub mod tiles;
+pub mod timeline;
 
 use crate::render::markup::Markup;
 
@@ -18,6 +19,7 @@ pub enum Picture {
     Moves(moves::Moves),
     Tiles(tiles::Tiles),
     Steps(steps::Steps),
+    Timeline(timeline::Timeline),
 }
 
 impl Picture {
@@ -28,6 +30,7 @@ impl Picture {
             Self::Moves(moves) => moves.html(markup),
             Self::Tiles(tiles) => tiles.html(markup),
             Self::Steps(steps) => steps.html(markup),
+            Self::Timeline(timeline) => timeline.html(markup),
         }
     }
 }

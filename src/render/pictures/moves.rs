@@ -214,10 +214,11 @@ fn is_template_hash(text: &str) -> bool {
 
 fn owns(loss: &WorkloadLoss, row: &EvictionRow) -> bool {
     let (kind, name) = row.owner.as_ref().map_or(("Pod", &row.pod), |it| (&it.kind, &it.name));
+    let parent = name.rsplit_once('-').map(|(parent, _)| parent);
     let through_replica_set = kind == "ReplicaSet" && loss.kind != "StatefulSet";
     loss.namespace == row.namespace
         && (loss.kind == kind && loss.name == *name
-            || through_replica_set && loss.name == workload_name(row))
+            || through_replica_set && parent == Some(loss.name.as_str()))
 }
 
 impl Moves {

@@ -1,10 +1,11 @@
-//! The picture of `drain-preflight --each`: a tile for each node, grouped by zone.
+//! The picture of `--each`: a tile for each node, grouped by zone.
 
 use std::collections::BTreeMap;
 
 use crate::document::downtime::Fate;
 use crate::document::each::{DrainPreflights, NodePreflight};
 use crate::document::finding::{Certainty, Verdict};
+use crate::document::node_failure::{FailureSummary, NodeFailures};
 use crate::document::outcome::DrainOutcome;
 use crate::document::words::counted;
 use crate::render::accepted;
@@ -18,11 +19,16 @@ const MAX_DETAILED: usize = 24;
 /// Maximum number of nodes whose tiles show a name. With more, a tile is only an icon.
 const MAX_NAMED: usize = 90;
 /// Maximum number of nodes that are named below tiles without names.
-const MAX_WORST: usize = 6;
+const MAX_WORST: usize = 4;
 
 /// The verdict for each node, worst first.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Tiles(Vec<Tile>);
+pub struct Tiles {
+    title: &'static str,
+    /// What a tile stands for: a node or a zone.
+    unit: &'static str,
+    tiles: Vec<Tile>,
+}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Tile {
@@ -42,7 +48,34 @@ pub(in crate::render) fn picture(doc: &DrainPreflights) -> Option<Picture> {
         tint: Tint::of(row.verdict, row.accepted),
         summary: summary(row),
     });
-    (!doc.nodes.is_empty()).then(|| Picture::Tiles(Tiles(tiles.collect())))
+    let tiles = Tiles { title: "If you drain one node", unit: "node", tiles: tiles.collect() };
+    (!doc.nodes.is_empty()).then_some(Picture::Tiles(tiles))
+}
+
+/// Builds the picture for the failure of each node or zone, unless there is none.
+pub(in crate::render) fn failures(doc: &NodeFailures) -> Option<Picture> {
+    let tiles = doc.failures.iter().map(|row| Tile {
+        node: row.name().to_owned(),
+        zone: row.node_zone.clone(),
+        verdict: row.verdict.as_str(),
+        tint: Tint::of(row.verdict, false),
+        summary: failure_summary(row),
+    });
+    let (title, unit) = match doc.failures.first()?.zone {
+        Some(_) => ("If one zone fails", "zone"),
+        None => ("If one node fails", "node"),
+    };
+    Some(Picture::Tiles(Tiles { title, unit, tiles: tiles.collect() }))
+}
+
+fn failure_summary(row: &FailureSummary) -> String {
+    let down = row.workloads.iter().filter(|workload| workload.goes_down()).count();
+    match row.workloads.iter().filter(|workload| workload.stays_down()).count() {
+        _ if row.verdict == Verdict::Unknown => "the effects are unknown".to_owned(),
+        _ if down == 0 => "every workload keeps a Ready pod".to_owned(),
+        0 => format!("{} down", counted(down, "workload")),
+        lasting => format!("{} down, {lasting} may stay down", counted(down, "workload")),
+    }
 }
 
 fn summary(row: &NodePreflight) -> String {
@@ -94,7 +127,7 @@ impl Tile {
 impl Tiles {
     pub(super) fn html(&self, markup: Markup) -> String {
         let mut zones: BTreeMap<Option<&str>, Vec<&Tile>> = BTreeMap::new();
-        for tile in &self.0 {
+        for tile in &self.tiles {
             zones.entry(tile.zone.as_deref()).or_default().push(tile);
         }
         let mut html = "<div class=\"zones\">\n".to_owned();
@@ -102,30 +135,31 @@ impl Tiles {
             let name = match zone {
                 Some(zone) => markup.prose(&zone_title(zone)),
                 None if zones.len() > 1 => "no zone".to_owned(),
-                None => "all nodes".to_owned(),
+                None => format!("all {}s", self.unit),
             };
-            let drawn: String = tiles.iter().map(|tile| tile.html(self.0.len(), markup)).collect();
+            let drawn: String =
+                tiles.iter().map(|tile| tile.html(self.tiles.len(), markup)).collect();
             html.push_str(&format!(
                 "<div><p class=\"zone\">{name} <small>{}</small></p><div class=\"row\">\n{drawn}\
                     </div></div>\n",
-                counted(tiles.len(), "node")
+                counted(tiles.len(), self.unit)
             ));
         }
         html.push_str("</div>\n");
-        let bad = self.0.iter().filter(|tile| tile.tint != Tint::Good).take(MAX_WORST);
+        let bad = self.tiles.iter().filter(|tile| tile.tint != Tint::Good).take(MAX_WORST);
         let worst: String = bad.map(|tile| tile.html(0, markup)).collect();
-        if self.0.len() > MAX_NAMED && !worst.is_empty() {
+        if self.tiles.len() > MAX_NAMED && !worst.is_empty() {
             html.push_str(&format!(
                 "<p class=\"zone\">worst nodes</p><div class=\"row\">\n{worst}</div>\n"
             ));
         }
-        figure("tiles", "If you drain one node", &html, &self.legend(markup))
+        figure("tiles", self.title, &html, &self.legend(markup))
     }
 
     /// Counts the nodes per verdict, worst first.
     fn legend(&self, markup: Markup) -> Vec<String> {
         let mut counts: Vec<(&Tile, usize)> = Vec::new();
-        for tile in &self.0 {
+        for tile in &self.tiles {
             match counts.iter_mut().find(|(first, _)| first.verdict == tile.verdict) {
                 Some((_, count)) => *count += 1,
                 None => counts.push((tile, 1)),
