@@ -26,7 +26,7 @@ use crate::document::kubectl::Kubectl;
     name = "kubectl-gpustack_ha",
     bin_name = "kubectl gpustack-ha",
     version,
-    about = "Predict what kubectl drain will do, before you run it",
+    about = "Predict what a drain, a rollout or a node failure takes down",
     max_term_width = 100
 )]
 pub struct Cli {

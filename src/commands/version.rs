@@ -37,7 +37,7 @@ pub enum VersionFormat {
 }
 
 /// Kubernetes versions whose real control plane the tests' predictions were checked against.
-pub const PROVEN_WITH: &[&str] = &["v1.36.3"];
+pub const PROVEN_WITH: &[&str] = &["v1.36.3", "v1.37.2", "v1.38.0-rc.0"];
 
 /// What `version` says.
 #[derive(Debug, Serialize)]

@@ -84,14 +84,14 @@ fn page(doc: &DrainPreflight, detail: Detail) -> Page {
     if go_ahead {
         page.section("", ways::commands(&plan::plain(doc)));
     }
-    page.section("Way out", ways::blocks(doc, wide));
+    page.section("What to do", ways::blocks(doc, wide));
     let fix = first_lines::to_fix(doc).map(|finding| &finding.remedy);
     if wide || detail.in_full > 0 && fix.is_none_or(|fix| fix.command.is_none()) {
         // Skip reasons that a finding already states, along with its own fix.
         let new =
             |reason: &&Hindrance| doc.findings.iter().all(|finding| finding.message != reason.why);
         page.section(
-            "Way out",
+            "What to do",
             ways::why_not(doc.no_way_out.iter().filter(new), doc.ways.is_empty(), wide),
         );
         said.extend(doc.no_way_out.iter().filter(new).take(2).map(Hindrance::to_string));

@@ -23,7 +23,7 @@ impl Report for DrainerRun {
             crate::document::words::nodes(&self.nodes)
         ));
         page.section("", [headline.into()]);
-        page.section("Way out", ways(self, wide));
+        page.section("What to do", ways(self, wide));
         page.section("Settings", settings(self));
         page.section("Nodes", [steps(self, wide).into()]);
         page.section("Afterwards", notes(self));

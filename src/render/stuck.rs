@@ -38,7 +38,7 @@ impl Report for StuckNodes {
         page.section("", [headline(self, wide).into()]);
         page.section("Nodes", nodes(self, wide));
         for node in self.nodes.iter().filter(|node| node.state == HeldState::Stuck) {
-            page.section("Way out", way_out(node, wide));
+            page.section("What to do", way_out(node, wide));
         }
         for node in &self.failed_nodes {
             page.section("Failed nodes", failed_node(node, wide));

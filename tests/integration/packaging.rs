@@ -92,7 +92,8 @@ fn release_archives_are_reproducible() {
 
 #[test]
 fn proven_kubernetes_version_matches_the_test_control_plane() {
-    let module = text("tests/control_plane/components/go.mod");
+    let folders = ["components", "components-1.37", "components-1.38"];
+    let module = folders.map(|name| text(&format!("tests/control_plane/{name}/go.mod"))).concat();
     for version in gpustack_ha::commands::version::PROVEN_WITH {
         assert!(module.contains(&format!("k8s.io/kubernetes {version}")), "{version}");
     }

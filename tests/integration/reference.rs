@@ -246,8 +246,8 @@ fn arguments(text: &mut String, command: &Command, global: bool) {
             // A table row has room only for the names of the values, not their descriptions.
             let (help, listed) = long.split_once("\n\n- ").unwrap_or((&long, ""));
             let mut help = help.replace("\n\n", ". ").trim_end_matches('.').to_owned();
-            let values: Vec<String> =
-                arg.get_possible_values().iter().map(|value| value.get_name().to_owned()).collect();
+            let values = arg.get_possible_values().into_iter().filter(|it| !it.is_hide_set());
+            let values: Vec<String> = values.map(|value| value.get_name().to_owned()).collect();
             if !listed.is_empty() || !values.is_empty() && !arg.is_hide_possible_values_set() {
                 write!(help, " ({})", values.join(", ")).unwrap();
             }

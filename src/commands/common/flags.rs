@@ -53,7 +53,7 @@ pub struct InstallFlags {
 #[derive(Args, Clone, Debug)]
 #[command(next_help_heading = "Output")]
 pub struct OutputFlags {
-    /// Print as wide, json, yaml, markdown, html, sh, …
+    /// Print as wide, json, yaml, markdown, html, …
     #[arg(short, long, value_enum, default_value_t = Format::Table, value_name = "FORMAT")]
     pub output: Format,
 
@@ -89,7 +89,7 @@ pub enum Format {
     Html,
     /// Annotations of a GitHub workflow.
     Github,
-    /// A script that does it: the plan of drain-plan, the way out of drain-preflight.
+    /// A script that runs the recommended commands.
     Sh,
     /// Metrics of drain-preflight --each, verify and stuck.
     Prometheus,
