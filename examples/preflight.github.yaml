@@ -1,6 +1,8 @@
 # Says on every pull request what draining each node would do, and fails where a drain would not succeed. For a repository
 # that holds `cluster.json`, as `kubectl gpustack-ha snapshot -O cluster.json` writes it. Copy to .github/workflows/. It
 # needs no access to the cluster and no secret.
+#
+# No release is published yet: docs/install.md says how to build the archive that the install step downloads.
 name: drain preflight
 on: pull_request
 permissions:

@@ -1021,26 +1021,24 @@ fn a_plan_prints_each_fix_once_and_whole() {
 const BEGIN: &str = "<!-- output: ";
 const END: &str = "<!-- /output -->";
 
-/// The README shows the first lines of an answer, the manual all of it. `BLESS=1` writes them anew.
+/// `BLESS=1` updates the manual's output.
 #[test]
-fn the_readme_and_the_manual_show_what_is_printed() {
-    for (path, lines) in [("README.md", 3), ("docs/manual.md", usize::MAX)] {
-        let page = shipped(path);
-        let (before, block) = page.split_once(BEGIN).unwrap();
-        let (words, _) = block.split_once(" -->").unwrap();
-        let output = binary().args(words.split(' ')).env("COLUMNS", "100").output().unwrap();
-        assert!(!output.stdout.is_empty(), "{words}");
-        let printed = String::from_utf8(output.stdout).unwrap();
-        let shown: String = printed.split_inclusive('\n').take(lines).collect();
-        let after = block.split_once(END).unwrap().1;
-        let text = format!("{before}{BEGIN}{words} -->\n```\n{shown}```\n{END}{after}");
-        if std::env::var_os("BLESS").is_some() {
-            fs::write(Path::new(env!("CARGO_MANIFEST_DIR")).join(path), text).unwrap();
-        } else {
-            assert_eq!(page, text, "`BLESS=1 cargo test --test integration readme` writes it anew");
-        }
-        assert!(page.contains(&format!(" {words}\n")), "{path} has the command: {words}");
+fn the_manual_shows_what_is_printed() {
+    let path = "docs/manual.md";
+    let page = shipped(path);
+    let (before, block) = page.split_once(BEGIN).unwrap();
+    let (words, _) = block.split_once(" -->").unwrap();
+    let output = binary().args(words.split(' ')).env("COLUMNS", "100").output().unwrap();
+    assert!(!output.stdout.is_empty(), "{words}");
+    let shown = String::from_utf8(output.stdout).unwrap();
+    let after = block.split_once(END).unwrap().1;
+    let text = format!("{before}{BEGIN}{words} -->\n```\n{shown}```\n{END}{after}");
+    if std::env::var_os("BLESS").is_some() {
+        fs::write(Path::new(env!("CARGO_MANIFEST_DIR")).join(path), text).unwrap();
+    } else {
+        assert_eq!(page, text, "`BLESS=1 cargo test --test integration the_manual` updates it");
     }
+    assert!(page.contains(&format!(" {words}\n")), "{path} has the command: {words}");
 }
 
 /// Words of a command line as a shell splits them, as far as ours need it.

@@ -17,6 +17,7 @@ mod mcp;
 mod monitoring;
 mod packaging;
 mod properties;
+mod readme;
 mod reference;
 mod snapshot;
 mod tables;
