@@ -38,11 +38,11 @@ pub(super) fn consequence(
     };
     let others = match affected.len() - 1 {
         0 => String::new(),
-        more => format!(". The same holds for {more} more"),
+        more => format!(" and {more} more"),
     };
     Some(format!(
-        "failurePolicy is Ignore: the replacement of {} may be created without {change}, and stays \
-            so until it is deleted{others}",
+        "failurePolicy is Ignore: the replacement of {}{others} may lack {change} until it is \
+            deleted",
         candidate.pod.metadata.name
     ))
 }
