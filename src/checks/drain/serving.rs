@@ -175,7 +175,7 @@ fn when(context: &Context<'_>, loss: &Loss) -> String {
         Until::Uncordon => context.by.until_back(THE_NODE),
         // Whether a terminating backend still admits its replacement is a race.
         Until::Never if loss.gap == Outcomes::Always && !loss.same => {
-            "for a while, at worst until you fix it".to_owned()
+            "until a replacement is Ready, or at worst until you fix it".to_owned()
         }
         Until::Never => "until you fix it".to_owned(),
     }

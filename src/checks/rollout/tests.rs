@@ -107,8 +107,13 @@ fn preflight(
     each: Option<Scope>,
     max_downtime: Option<Duration>,
 ) -> RolloutPreflight {
-    let request =
-        Request { accept: Vec::new(), kubectl: Kubectl::default(), all: true, namespace: None }; only: None,
+    let request = Request {
+        accept: Vec::new(),
+        kubectl: Kubectl::default(),
+        all: true,
+        namespace: None,
+        only: None,
+    };
     assess(snapshot, change, &Options { each, max_downtime, request: &request })
 }
 
