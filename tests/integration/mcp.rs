@@ -82,7 +82,7 @@ fn may_i_drain_cp_1() {
         "UNSAFE: Draining cp-1 hangs",
         "nothing goes down",
         "\nkubectl scale deployment/kueue-controller-manager -n gpustack-system --replicas=3 &&\n",
-        "\nkubectl uncordon cp-1\n",
+        "After the work: kubectl uncordon cp-1",
     ] {
         assert!(text.contains(part), "{part} is not in:\n{text}");
     }
