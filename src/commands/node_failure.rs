@@ -19,6 +19,7 @@ use crate::remediation::advice;
 use crate::render::page::{Page, Report};
 use crate::render::prometheus::Metric;
 use crate::simulation::before::Before;
+use crate::simulation::model::Effort;
 
 use crate::commands::common::answer::{Given, Question};
 use crate::commands::common::drain_flags::selector;
@@ -151,7 +152,9 @@ impl NodeFailureArgs {
         let mut document = failure::assess(&Before::new(snapshot), nodes, request);
         if self.output.output.shows_ways() {
             advice::tried(&mut document.findings, snapshot, request.install, |changed, install| {
-                let request = failure::Request { install, ..*request };
+                // A few runs per command keep the advice from taking longer than the prediction.
+                let effort = Effort { quick: true, ..Effort::default() };
+                let request = failure::Request { install, effort, ..*request };
                 failure::assess(&Before::new(changed), nodes, &request).findings
             });
         }
@@ -212,6 +215,7 @@ impl Question for NodeFailureArgs {
             options: &assessed::Request { kubectl, ..options.clone() },
             install: found.one(),
             max_downtime: self.downtime.max_downtime,
+            effort: Effort::default(),
         };
         let _working = Progress::new("simulating the failure", Instant::now());
         if !self.is_each() {

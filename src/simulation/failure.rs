@@ -13,7 +13,7 @@ use crate::document::seconds::Seconds;
 use super::assume::Assume;
 use super::before::Before;
 use super::ids::{CandidateId, ControllerId, WaitingId};
-use super::model::{Failure, Model, PodTemplates};
+use super::model::{Effort, Failure, Model, PodTemplates};
 use super::state::{Replacement, State};
 use super::trace::{MAX_VICTIMS, Trace};
 
@@ -71,12 +71,13 @@ pub struct FailureTrace<'a> {
 pub fn simulate<T>(
     before: &Before<'_>,
     nodes: &[String],
+    effort: Effort,
     evaluate: impl FnOnce(&[FailureTrace<'_>], &FailureTrace<'_>) -> T,
 ) -> T {
     // A simulation can reveal new classes of unknowns and new preemption victims.
     let (mut classes, mut victims) = (BTreeSet::new(), BTreeSet::new());
     loop {
-        let templates = PodTemplates::new(before.snapshot(), nodes, &victims);
+        let templates = PodTemplates::new(before.snapshot(), nodes, &victims).before(&[], effort);
         let mut assumptions = Assume::ways(&classes);
         let worst = trace(before, &templates, nodes, assumptions.pop().unwrap_or_default());
         let others = assumptions.into_iter().map(|assume| trace(before, &templates, nodes, assume));

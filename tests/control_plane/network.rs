@@ -47,12 +47,14 @@ pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(Outcome, String), 
     let mut child = command
         .spawn()
         .map_err(|error| format!("cannot run setpriv and unshare ({error}): install util-linux"))?;
+    // With the default timers, a controller's backoff alone can take a quarter of an hour.
+    let deadline = if std::env::var_os("TIMERS").is_some() { DEADLINE * 4 } else { DEADLINE };
     let start = Instant::now();
     let status = loop {
         if let Some(status) = child.try_wait().map_err(|error| error.to_string())? {
             break Some(status);
         }
-        if start.elapsed() > DEADLINE {
+        if start.elapsed() > deadline {
             let _ = child.kill();
             let _ = child.wait();
             break None;

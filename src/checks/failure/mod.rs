@@ -30,7 +30,7 @@ use crate::document::provided::Provided;
 use crate::gpustack::install::Install;
 use crate::simulation::before::Before;
 use crate::simulation::failure::{FailureTrace, simulate};
-use crate::simulation::model::{Failure, Model};
+use crate::simulation::model::{Effort, Failure, Model};
 use crate::simulation::trace::Trace;
 
 use self::emergency::Stage;
@@ -45,6 +45,7 @@ pub struct Request<'a> {
     pub install: Option<&'a Install<'a>>,
     /// The longest outage that is only an `info`.
     pub max_downtime: Option<Duration>,
+    pub effort: Effort,
 }
 
 /// The input of every check: one simulated failure, under one set of assumptions.
@@ -98,7 +99,7 @@ impl<'a> Context<'a> {
 
 /// Predicts what happens if `nodes` fail at the same moment.
 pub fn assess(before: &Before<'_>, nodes: &[String], request: &Request<'_>) -> NodeFailure {
-    simulate(before, nodes, |others, worst| {
+    simulate(before, nodes, request.effort, |others, worst| {
         let (mut results, mut gaps) = (Vec::new(), BTreeSet::new());
         for simulated in others.iter().chain([worst]) {
             results.push(Context::new(simulated, nodes, request).evaluate(request));
