@@ -162,7 +162,7 @@ fn each_team_gets_a_paragraph() {
     let tenant = text.lines().find(|line| line.starts_with("**tenant:** ")).unwrap();
     for part in [
         "dev, llama have no Ready pod, at least until g1 is uncordoned.",
-        "web has no Ready pod from its eviction until its replacement is Ready.",
+        "web (about 3 s) has no Ready pod from its eviction until its replacement is Ready.",
         "Job train starts over",
     ] {
         assert!(tenant.contains(part), "{part} is not in: {tenant}");
