@@ -11,7 +11,7 @@ use crate::kubernetes::{selectors, workloads};
 use super::object;
 
 /// Marks the findings that any entry of `accept` covers.
-pub fn mark(_snapshot: &Snapshot, accept: &[Accepted], findings: &mut [Finding]) {
+pub fn mark(accept: &[Accepted], findings: &mut [Finding]) {
     for finding in findings {
         finding.accepted = accept.iter().any(|accepted| accepted.covers(finding));
     }

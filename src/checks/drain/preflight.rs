@@ -198,7 +198,7 @@ impl Judged {
                     CHECKS.iter().copied().flatten().flat_map(|check| check(&context)).collect();
                 blame_for_the_drain(trace, &mut findings);
                 outages::rate(&mut findings, &losses, request.max_downtime);
-                acceptance::mark(trace.model.snapshot, &request.accept, &mut findings);
+                acceptance::mark(&request.accept, &mut findings);
                 findings
             })
             .collect();
@@ -229,7 +229,7 @@ impl Judged {
         }
         outages::mark_lost_data(&mut losses, &findings);
         WorkloadLoss::sort(&mut losses);
-        acceptance::mark(last.model.snapshot, &request.accept, &mut findings);
+        acceptance::mark(&request.accept, &mut findings);
         sort(&mut findings);
         // The first trace assumes that everything unknown is harmless.
         let provided = Provided::new(Told::conditions(&told, &evicted(last)), &parts[0])

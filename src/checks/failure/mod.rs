@@ -92,7 +92,7 @@ impl<'a> Context<'a> {
                 findings.extend(current::blocked(node.name(), &waiting));
             }
         }
-        acceptance::mark(self.snapshot, &request.options.accept, &mut findings);
+        acceptance::mark(&request.options.accept, &mut findings);
         (rows.into_iter().map(|row| row.recovery).collect(), findings)
     }
 }

@@ -312,7 +312,7 @@ impl Assessment<'_> {
         };
         let (mut findings, not_assessed, _) =
             assessed::conclude(self.findings, &self.gaps, &about, request);
-        acceptance::mark(self.snapshot, &request.accept, &mut findings);
+        acceptance::mark(&request.accept, &mut findings);
         let mut severities = BTreeMap::new();
         for finding in findings.iter().rev().filter(|finding| finding.counts()) {
             severities.insert(&finding.object, finding.severity);
