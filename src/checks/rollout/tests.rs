@@ -12,7 +12,7 @@ use super::*;
 
 const UNDECLARED_PORT: &str = "{hostNetwork: true, containers: [{name: c, args: [--port=7000]}]}";
 const HOST_PORT: &str = "{containers: [{name: c, ports: [{containerPort: 80, hostPort: 80}]}]}";
-const GPU: &str = "{containers: [{name: c, resources: {requests: {nvidia.com/gpu: 1}, limits: {nvidia.com/gpu: 1}}}]}";
+const GPU: &str = "{containers: [{name: c, image: 'web:1', resources: {requests: {nvidia.com/gpu: 1}, limits: {nvidia.com/gpu: 1}}}]}";
 const PLAIN: &str = "{containers: [{name: c, image: 'web:1'}]}";
 const APART: &str = "{containers: [{name: c}], affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: host, labelSelector: {matchLabels: {app: web}}}]}}}";
 const SPREAD: &str = "{containers: [{name: c}], topologySpreadConstraints: [{maxSkew: 1, topologyKey: host, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}]}";
@@ -124,6 +124,12 @@ fn changed(snapshot: &Snapshot, change: &str) -> RolloutPreflight {
         None,
         None,
     )
+}
+
+fn from_file(text: &str) -> Snapshot {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, text).unwrap();
+    files::read(&[file.path().to_owned()], false).unwrap()
 }
 
 fn apply(snapshot: &Snapshot, text: &str) -> RolloutPreflight {
@@ -334,11 +340,11 @@ fn only_a_changed_template_restarts() {
     files::write(&read, &mut saved).unwrap();
     let saved = String::from_utf8(saved).unwrap();
     assert!(!saved.contains("hunter2") && !saved.contains("MODE"));
-    for snapshot in [&read, &snapshot(&saved)] {
+    for snapshot in [&read, &from_file(&saved)] {
         assert_eq!(outcomes(&apply(snapshot, &next("hunter2"))), "");
         assert_eq!(outcomes(&apply(snapshot, &next("other"))), "Finishes 1");
     }
-    let older = apply(&snapshot(&saved.replace("\"digest\"", "\"dropped\"")), &next("hunter2"));
+    let older = apply(&from_file(&saved.replace("\"digest\"", "\"dropped\"")), &next("hunter2"));
     assert_eq!(outcomes(&older), "Finishes 1");
     assert!(older.header.assumed.iter().any(|it| it.what == "a restart of web"));
 }

@@ -116,7 +116,7 @@ fn a_rollout_that_its_old_pods_block_is_refused() {
     let labels = ["kubectl label node n1 host=n1", "kubectl label node n2 host=n2"];
     let spread = ["kubectl cordon n1", "kubectl delete pod web-1-a -n app", "kubectl uncordon n1"];
     let refusal = with(&[&labels[..], &spread, &[apart]].concat()).unwrap_err();
-    assert!(refusal.contains("its old pods keep the first new one off every node"), "{refusal}");
+    assert!(refusal.contains("no node has room for a new pod while the old ones run"), "{refusal}");
 }
 
 #[test]
