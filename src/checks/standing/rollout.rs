@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::checks::rollout::crowding;
 use crate::checks::rollout::fixes::{self, Fix, Patch};
 use crate::checks::{count, finding, object};
-use crate::cluster::objects::{Deployment, Pod};
+use crate::cluster::objects::{DaemonSet, Deployment, Pod};
 use crate::document::action::Command;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
@@ -38,7 +38,7 @@ pub struct NextRollout {
 /// or has a spread to lose.
 pub(super) fn predict(facts: &Facts<'_>) -> BTreeMap<WorkloadKey, NextRollout> {
     let deployments = facts.workloads.iter().filter_map(|workload| workload.deployment);
-    let sets = facts.daemon_sets().filter(|set| set.status.desired_number_scheduled > 0);
+    let sets = running_daemon_sets(facts).filter(|set| !conflicts_with_itself(set));
     let workloads = (deployments.cloned().map(rollout::Workload::Deployment))
         .chain(sets.cloned().map(rollout::Workload::DaemonSet));
     let mut simulators = BTreeMap::new();
@@ -182,7 +182,8 @@ pub fn recreate(facts: &Facts<'_>) -> Vec<Finding> {
 
 /// Reports rollouts whose new pods would find their host port in use.
 pub fn surge_port(facts: &Facts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let sets = running_daemon_sets(facts).filter(|set| conflicts_with_itself(set));
+    let mut found: Vec<Finding> = sets.map(|set| own_port_conflict(facts, set)).collect();
     for (key, next) in facts.rollouts() {
         let Some(stall @ Stall::HostPort { .. }) = &next.stall else { continue };
         let workload = facts.workloads.iter().find(|workload| workload.key == *key);
@@ -196,6 +197,33 @@ pub fn surge_port(facts: &Facts<'_>) -> Vec<Finding> {
         );
     }
     found
+}
+
+fn running_daemon_sets<'a>(facts: &Facts<'a>) -> impl Iterator<Item = &'a DaemonSet> {
+    facts.daemon_sets().filter(|set| set.status.desired_number_scheduled > 0)
+}
+
+/// Returns whether a DaemonSet starts a new pod on the node where the old one has its host port.
+/// The spec proves that, so it is reported even if the pods were not read.
+fn conflicts_with_itself(set: &DaemonSet) -> bool {
+    !host_ports::bound(&set.spec.template.spec).is_empty()
+        && rollout::Workload::DaemonSet(set.clone()).surges()
+}
+
+fn own_port_conflict(facts: &Facts<'_>, set: &DaemonSet) -> Finding {
+    let (name, namespace) = (&set.metadata.name, &set.metadata.namespace);
+    let ports = host_ports::bound(&set.spec.template.spec);
+    let fate = if ports.iter().any(|port| port.declared) { "stays Pending" } else { "crash-loops" };
+    let message =
+        format!("an update of {name} stalls: the old pod has the host port, so the new one {fate}");
+    let action = Patch::StopFirst(1).action(&rollout::Workload::DaemonSet(set.clone()));
+    let command = Command::new(facts.kubectl, action).to_string();
+    let object = object("DaemonSet", namespace, name);
+    finding(Code::SurgePortCollision, Severity::AtRisk, Certainty::Certain, object, message)
+        .shown_by(ports.iter().map(|port| format!("binds {} ({})", port.port, port.from)).collect())
+        .fact("updateStrategy.rollingUpdate.maxSurge is above zero")
+        .so("the update does not finish on its own")
+        .fix(remedy("let the update stop the old pod first:", Some(command), None))
 }
 
 fn stall_finding(code: Code, key: &WorkloadKey, next: &NextRollout, stall: &Stall) -> Finding {
