@@ -132,7 +132,7 @@ pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, F
         && let Some(node) = way.as_ref().and_then(WayOut::uncordoned_node)
     {
         report.because = Some(format!(
-            "the advice uncordons {node}, which somebody may be repairing. Check that and \
+            "the advice uncordons {node}, which may be under repair. Check that and \
                 uncordon it yourself, or run without --yes"
         ));
         print(&report, &args.output)?;
