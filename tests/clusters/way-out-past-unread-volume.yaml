@@ -9,7 +9,7 @@ cases:
     verdict: unsafe
     outcome: hangs
     exit: 1
-    document: {/ways/0/downtime: [deployment web (app) may have no Ready pod until you uncordon the node, or even longer]}
+    document: {/ways/0/downtime: ["deployment web (app) may have no Ready pod until you uncordon the node, or even longer"]}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

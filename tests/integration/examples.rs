@@ -37,7 +37,7 @@ const EXAMPLES: &[(&str, &str, &str)] = &[
     ("pdb-overlap", "drain-preflight", "budgets-overlap"),
     ("pdb-selects-nothing", "pdb", "budget-selector-absent"),
     ("pdb-selects-others", "pdb", "budget-selector-empty"),
-    ("pdb-stale", "pdb", "budget-finished-pod"),
+    ("pdb-stale", "pdb", "../../integration/stale-budget"),
     ("pdb-status-uncomputable", "drain-preflight", "budget-without-scale"),
     ("probe-missing", "placement", "namespace-override"),
     ("quorum-lost", "drain-preflight", "quorum-two-of-three"),

@@ -135,8 +135,10 @@ fn each_operators_pods_are_known_by_what_their_entry_says() {
                     &format!("{}/v9 {} x", resource.group, resource.kind),
                 )
             });
-            let cluster = snapshot(&(pod("p", &owner, &labels.join(", ")) + &above));
-            let found = of_pod(&cluster, cluster.pods.find("n", "p").unwrap());
+            let namespace = format!("{}n", entry.namespace_prefix);
+let objects = pod("p", &owner, &labels.join(", ")) + &above;
+let cluster = snapshot(&objects.replace("namespace: n,", &format!("namespace: {namespace},")));
+let found = of_pod(&cluster, cluster.pods.find(&namespace, "p").unwrap());
             let found = found.unwrap_or_else(|| panic!("{}: {owner} {labels:?}", operator.name));
             assert_eq!(found.operator(), Some(operator.name), "{owner}");
             assert_eq!(found.recreation(), entry.recreation, "{}", operator.name);
@@ -393,7 +395,7 @@ fn a_budget_whose_owner_is_owned() {
 #[test]
 fn webhooks_and_finalizers() {
     let strimzi = |name: &str| {
-        pod(name, "", &format!("strimzi.io/kind: Kafka, strimzi.io/name: events-{name}"))
+        pod(name, "", &format!("strimzi.io/cluster: events, strimzi.io/name: events-{name}"))
     };
     let cluster = snapshot(
         &(["kafka", "zookeeper", "kafka-exporter", "entity-operator"].map(strimzi).concat()
