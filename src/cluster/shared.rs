@@ -39,7 +39,16 @@ thread_local! {
 
 /// Runs `read` with the JSON decode cache enabled. `read` must deserialize from in-memory JSON.
 pub fn from_text<R>(read: impl FnOnce() -> R) -> R {
-    let before = READING_JSON.replace(true);
+    with_json_cache(true, read)
+}
+
+/// Runs `read` without the JSON decode cache, for a part of the text that was already parsed.
+pub fn from_parsed<R>(read: impl FnOnce() -> R) -> R {
+    with_json_cache(false, read)
+}
+
+fn with_json_cache<R>(enabled: bool, read: impl FnOnce() -> R) -> R {
+    let before = READING_JSON.replace(enabled);
     let result = read();
     READING_JSON.set(before);
     result

@@ -136,9 +136,10 @@ fn each_operators_pods_are_known_by_what_their_entry_says() {
                 )
             });
             let namespace = format!("{}n", entry.namespace_prefix);
-let objects = pod("p", &owner, &labels.join(", ")) + &above;
-let cluster = snapshot(&objects.replace("namespace: n,", &format!("namespace: {namespace},")));
-let found = of_pod(&cluster, cluster.pods.find(&namespace, "p").unwrap());
+            let objects = pod("p", &owner, &labels.join(", ")) + &above;
+            let cluster =
+                snapshot(&objects.replace("namespace: n,", &format!("namespace: {namespace},")));
+            let found = of_pod(&cluster, cluster.pods.find(&namespace, "p").unwrap());
             let found = found.unwrap_or_else(|| panic!("{}: {owner} {labels:?}", operator.name));
             assert_eq!(found.operator(), Some(operator.name), "{owner}");
             assert_eq!(found.recreation(), entry.recreation, "{}", operator.name);

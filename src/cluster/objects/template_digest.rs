@@ -9,6 +9,7 @@ use serde_json::Value;
 
 use crate::cluster::listing::{CopyOnWrite, Listing};
 use crate::cluster::listings::Listings;
+use crate::cluster::shared;
 
 use super::slim::Slim;
 use super::{PodSpec, PodTemplate};
@@ -114,7 +115,8 @@ impl From<DigestedTemplate> for PodTemplate {
 impl<'de> Deserialize<'de> for DigestedTemplate {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let mut whole = Value::deserialize(deserializer)?;
-        let mut template = PodTemplate::deserialize(&whole).map_err(D::Error::custom)?;
+        let mut template =
+            shared::from_parsed(|| PodTemplate::deserialize(&whole)).map_err(D::Error::custom)?;
         if template.metadata.digest.value.is_empty() {
             if let Some(spec) = whole.get_mut("spec").and_then(Value::as_object_mut) {
                 let is_kept =
