@@ -36,11 +36,6 @@ pub enum Action {
         object: Object,
         patch: Value,
     },
-    /// A JSON patch, which can change one entry of a list.
-    JsonPatch {
-        object: Object,
-        operations: Value,
-    },
     /// Adds the out-of-service taint to nodes whose machines are off.
     MarkOutOfService(Vec<String>),
     /// Removes that taint.
@@ -148,9 +143,6 @@ impl Action {
             }
             Self::Patch { object, patch } => {
                 object.argv("patch", &["--type=merge", "-p", &patch.to_string()])
-            }
-            Self::JsonPatch { object, operations } => {
-                object.argv("patch", &["--type=json", "-p", &operations.to_string()])
             }
             Self::MarkOutOfService(nodes) => {
                 let taint = Written(&OUT_OF_SERVICE).to_string();

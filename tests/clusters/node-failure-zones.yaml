@@ -22,7 +22,7 @@ cases:
       /workloads/0/cause: "spread"
       /workloads/0/after: {"least": 1, "most": 1}
       /emergencySteps/2: "kubectl delete node b1"
-      /findings/0/remedy/command: "kubectl patch deployment spread -n app --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/template/spec/topologySpreadConstraints/0/nodeTaintsPolicy\",\"value\":\"Honor\"}]'"
+      /findings/0/remedy/command: null
   a spread constraint that honors taints does not:
     ask: [node-failure, b2]
     verdict: safe

@@ -1,11 +1,9 @@
 //! Suggests what to change before a failure. The command simulates each suggested command, and falls
 //! back to the words alone if it does not help.
 
-use serde_json::json;
-
 use crate::catalog::operators::writes_back;
 use crate::checks::{at_least, autoscaler};
-use crate::document::action::{Action, Command, Object};
+use crate::document::action::{Action, Command};
 use crate::document::finding::Remedy;
 use crate::document::node_failure::{RecoveryCause as Cause, WorkloadRecovery};
 use crate::gpustack::serving::{self, Part};
@@ -24,7 +22,8 @@ pub(super) fn remedies(
 ) -> (Remedy, Vec<Remedy>) {
     let in_words = Remedy::new(in_words(row));
     let command = match row.cause {
-        Cause::Spread => honor_taints(context, key),
+        // The rollout that a patch of the constraint starts may end with the replicas on one node.
+        Cause::Spread => None,
         Cause::ControlPlane | Cause::DaemonSet | Cause::JobFails => None,
         _ => extra_replica(context, key, row),
     };
@@ -102,29 +101,6 @@ fn extra_replica(
     let scale = Command::new(context.kubectl, Action::Scale { targets: key.into(), replicas });
     let values_key = component_key.or(part_key.map(|path| format!("{path}: {replicas}")));
     Some(Remedy::new(text).command(scale.to_string()).values_key(values_key))
-}
-
-/// Advises that a Deployment's spread constraints ignore tainted nodes. That starts a rollout, so it
-/// needs the same evidence as a restart.
-fn honor_taints(context: &Context<'_>, key: &WorkloadKey) -> Option<Remedy> {
-    can_add_pod(context.snapshot, key, Method::Rollout).ok()?;
-    let constraints = &extra_pod::template(context.snapshot, key)?.spec.topology_spread_constraints;
-    let strict =
-        constraints.iter().enumerate().filter(|(_, it)| it.when_unsatisfiable == "DoNotSchedule");
-    let operations = strict.map(|(index, _)| {
-        let path =
-            format!("/spec/template/spec/topologySpreadConstraints/{index}/nodeTaintsPolicy");
-        json!({"op": "add", "path": path, "value": "Honor"})
-    });
-    let object =
-        Object { resource: "deployment", namespace: key.namespace.clone(), name: key.name.clone() };
-    let patch = Action::JsonPatch { object, operations: operations.collect() };
-    let text = format!(
-        "let the spread of {} ignore failed nodes, which starts a rollout{}:",
-        key.name,
-        git_reminder(context, key)
-    );
-    Some(Remedy::new(text).command(Command::new(context.kubectl, patch).to_string()))
 }
 
 fn git_reminder(context: &Context<'_>, key: &WorkloadKey) -> String {
